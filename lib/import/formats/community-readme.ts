@@ -6,7 +6,7 @@ import {
   isInternalLinkLine,
   linesIn,
   resourceOfLine,
-  trimmedTextOf,
+  trimSigns,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/parse-into-sections'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
@@ -42,14 +42,8 @@ const sitePartPatterns: readonly [RegExp, SitePart][] = [
 
 /** The part of the site, such as `about` or `conduct`, that a heading or file name stands for; undefined if none. */
 export function siteSectionOfHeading(title: string): SitePart | undefined {
-  const words = trimmedTextOf([
-    {
-      text: title
-        .replace(/[-_](?=\w)/g, ' ')
-        .replace(/^co organi/i, 'co-organi')
-        .replace(/meet up/i, 'meetup'),
-    },
-  ])
+  const spaced = title.replace(/[-_](?=\w)/g, ' ')
+  const words = trimSigns(spaced.replace(/^co organi/i, 'co-organi').replace(/meet up/i, 'meetup'))
   return sitePartPatterns.find(([name]) => name.test(words))?.[1] ?? (resourceKindOfHeading(words) && 'resources')
 }
 
@@ -73,24 +67,16 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const community = name || unnamedCommunity
 
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */
-  const extractItems = (
-    block: RootContent,
-    before: RootContent | undefined,
-    section: Section,
-    part: SitePart,
-  ): RootContent[] => {
-    const lines = linesIn(block, document)
+  const extractItems = (block: RootContent, at: number, section: Section, part: SitePart): RootContent[] => {
+    const lines = linesIn(block)
     if (lines.length > 0 && lines.every(isInternalLinkLine)) {
-      const missing = lines
-        .flatMap(({ runs }) => runs)
-        .filter(({ target }) => target && !target.startsWith('#') && !linkedFileOf(target, document))
-      if (missing[0])
+      const targets = lines.flatMap(({ runs }) => runs.flatMap(({ target }) => target || []))
+      const missing = targets.filter((target) => !target.startsWith('#') && !linkedFileOf(target, document))
+      const [path, count] = [missing[0], missing.length]
+      if (path)
         reading.warn(
           lineOf(block),
-          t('This index names files that aren’t here, such as “{path}” ({count} in all).', {
-            path: missing[0].target ?? '',
-            count: missing.length,
-          }),
+          t('This index names files that aren’t here, such as “{path}” ({count} in all).', { path, count }),
         )
       return []
     }
@@ -98,7 +84,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     if (part === 'events') {
       const events = lines.flatMap((line) => meetingOfLine(line, document, community, years.get(section)) ?? [])
       for (const event of events) items.push(event)
-      const worded = lines.filter(({ runs }) => !/^\d{4}$/.test(trimmedTextOf(runs)))
+      const worded = lines.filter(({ text }) => !/^\d{4}$/.test(text))
       return events.length === worded.length ? [] : [block]
     }
     if (part === 'problems' || part === 'resources') {
@@ -108,6 +94,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
         items.push(resourceOfLine(line, document, { tags: [], type, inText: part === 'problems' }))
       return part === 'resources' && listed.length === lines.length ? [] : [block]
     }
+    const before = section.blocks[at - 1]
     if (block.type !== 'list' || !isTopicList(block, before ? textOf(before) : section.title)) return [block]
     addText('topics', block.children.map(textOf).join('\n'), lineOf(block))
     return []
@@ -130,7 +117,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     const part = named ?? outer
     const often = part === 'frequency' && frequencyPattern.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) addText('frequency', often.toLowerCase(), section.line)
-    const remaining = section.blocks.map((block, at) => extractItems(block, section.blocks[at - 1], section, part))
+    const remaining = section.blocks.map((block, at) => extractItems(block, at, section, part))
     // When a list is extracted from the text, also drop the sentence that introduces it.
     const introduces = (at: number) =>
       remaining[at + 1]?.length === 0 && /[:,]$/.test(remaining[at]?.map(textOf).join('').trim() ?? '')

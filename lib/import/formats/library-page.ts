@@ -1,11 +1,10 @@
 import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/find-dates-and-times'
 import { leadingSentences } from '#lib/import/leading-sentences'
-import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
+import { hasLink, linesIn, resourceOfLine, trimSigns } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/parse-into-sections'
-import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
+import { coverOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
 import { truncateText } from '#lib/text'
 import { t } from '#lib/translation/t'
@@ -30,9 +29,8 @@ export function readPage(document: Document): Item[] {
   const named = popFrontMatterField(data, 'title')?.text
   const heading =
     first?.type === 'heading' && first.depth === 1 && root.children.length === 1 ? textOf(first).trim() : ''
-  const lead = openingTextOf(blocks)
   // In Obsidian, the name of a file is its title.
-  const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, lead))
+  const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, openingTextOf(blocks)))
   const text = toSiteMarkdown(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
     ...plannedPageOf(file, isNote ? 'study-notes' : 'article', title, ''),
@@ -46,18 +44,10 @@ export function readPage(document: Document): Item[] {
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
-  entry.markdown = [
-    coverOf(document),
-    formatUnusedFrontMatter(data),
-    withoutLeadingDescription(text, entry.description),
-  ]
-    .filter(Boolean)
-    .join('\n\n')
-  const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []
-  return [
-    entry,
-    ...lines.filter(hasLink).map((line) => resourceOfLine(line, document, { tags: entry.tags, inText: true })),
-  ]
+  const parts = [coverOf(document), formatUnusedFrontMatter(data), withoutLeadingDescription(text, entry.description)]
+  entry.markdown = parts.filter(Boolean).join('\n\n')
+  const links = isNote && !inVault ? blocks.flatMap((block) => linesIn(block)).filter(hasLink) : []
+  return [entry, ...links.map((line) => resourceOfLine(line, document, { tags: entry.tags, inText: true }))]
 }
 
 const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
@@ -77,11 +67,8 @@ function descriptionOf(blocks: readonly RootContent[]): string {
 
 /** The text of the first paragraph or list with at least 30 characters, or else of the first one of any length. */
 function openingTextOf(blocks: readonly RootContent[]): string {
-  const texts = blocks
-    .slice(0, 20)
-    .filter(({ type }) => type === 'paragraph' || type === 'list')
-    .map(textOf)
-  const plain = texts.map((text) => withoutWikiMarks(text).replace(/https?:\S+/g, ''))
+  const prose = blocks.slice(0, 20).filter(({ type }) => type === 'paragraph' || type === 'list')
+  const plain = prose.map((block) => withoutWikiMarks(textOf(block)).replace(/https?:\S+/g, ''))
   return plain.find((text) => text.length >= 30) ?? plain[0] ?? ''
 }
 
@@ -89,7 +76,7 @@ function openingTextOf(blocks: readonly RootContent[]): string {
 function titleOfFile(file: string, lead: string): string {
   const own = /^(?:index|readme)$/i.test(baseNameOf(file)) ? (file.split('/').at(-2) ?? '') : baseNameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
-  const name = trimmedTextOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
+  const name = trimSigns(words.includes(' ') ? words : words.replace(/[-_]+/g, ' '))
   const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
   const short = start.length <= 80 ? start : `${truncateText(start, 79).replace(/\s\S*$/, '')}…`
   const title = /\p{L}/u.test(name) ? name : short
@@ -97,15 +84,12 @@ function titleOfFile(file: string, lead: string): string {
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {
-  const dateField = popFrontMatterField(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
+  const { text, line = null } =
+    popFrontMatterField(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created') ?? {}
   const inPath = findDateInPath(reading.file)
-  const written = dateField ? findLabeledDate(dateField.text) : inPath
-  if (dateField && !written)
-    reading.warn(
-      dateField.line,
-      t('We can’t read the date “{text}”. Write it as 2024-03-02.', { text: dateField.text }),
-    )
-  return (written && resolveDate(written, dateField?.line ?? null, reading, inPath)) ?? undefined
+  const written = text ? findLabeledDate(text) : inPath
+  if (text && !written) reading.warn(line, t('We can’t read the date “{text}”. Write it as 2024-03-02.', { text }))
+  return (written && resolveDate(written, line, reading, inPath)) ?? undefined
 }
 
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
@@ -122,11 +106,8 @@ function tagsIn(data: FrontMatter, inVault: boolean): string[] {
 }
 
 function hashtagsIn(blocks: readonly RootContent[]): string[] {
-  const prose = blocks
-    .filter(({ type }) => type !== 'code')
-    .map(textOf)
-    .join('\n')
-  return [...prose.matchAll(/(?<!\S)#([\p{N}_/-]*\p{L}[\p{L}\p{M}\p{N}_/-]*)/gu)].map(([, tag = '']) => tag)
+  const prose = blocks.filter(({ type }) => type !== 'code').map(textOf)
+  return prose.flatMap((text) => text.match(/(?<=(?<!\S)#)[\p{N}_/-]*\p{L}[\p{L}\p{M}\p{N}_/-]*/gu) ?? [])
 }
 
 /** The questions listed below a line or heading such as "Open questions". */

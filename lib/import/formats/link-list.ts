@@ -3,13 +3,13 @@ import {
   isInternalLinkLine,
   linesIn,
   resourceOfLine,
-  trimmedTextOf,
+  trimSigns,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
-import { resourceKindOfHeading } from './link-to-resource.ts'
+import { noWebAddress, resourceKindOfHeading } from './link-to-resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
 const metaHeading = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i
@@ -23,13 +23,12 @@ export function isLinkList(document: Document): boolean {
     .filter(({ title }) => !metaHeading.test(title))
     .flatMap(({ blocks }) => blocks)
     .slice(0, sampleSize)
-    .flatMap((block) => linesIn(block, document))
+    .flatMap((block) => linesIn(block))
   const links = lines.filter((line) => line.listed && hasLink(line))
-  const lengthOf = (some: typeof lines) =>
-    some.reduce((sum, { runs }) => sum + Math.max(40, trimmedTextOf(runs).length), 0)
+  const lengthOf = (some: typeof lines) => some.reduce((sum, { text }) => sum + Math.max(40, text.length), 0)
   const isAwesome = /^awesome\b/i.test(document.root.children[0]?.title ?? '')
   // A meeting's report repeats lines such as "Photo" and "Slides" under each talk.
-  const hasDistinctLabels = new Set(links.map(({ runs }) => trimmedTextOf(runs))).size > links.length / 2
+  const hasDistinctLabels = new Set(links.map(({ text }) => text)).size > links.length / 2
   return (
     links.length >= 2 && (hasDistinctLabels || isAwesome) && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
   )
@@ -45,17 +44,14 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
   const hasLists = intro?.children.flatMap(sectionsIn).some(({ blocks }) => blocks.some(({ type }) => type === 'list'))
   const menus = new Set(hasLists ? intro?.blocks.filter(({ type }) => type === 'paragraph') : [])
   const read = async ({ title, blocks, children }: Section, above: string[]): Promise<void> => {
-    const heading = trimmedTextOf([{ text: title }]).replace(/^awesome[ -]/i, '')
+    const heading = trimSigns(title).replace(/^awesome[ -]/i, '')
     const tags = heading ? [...above, heading] : above
     for (const block of blocks) {
       await yieldIfBusy()
-      for (const line of linesIn(block, document).filter(
-        (one) => !isInternalLinkLine(one) && trimmedTextOf(one.runs),
-      )) {
+      for (const line of linesIn(block).filter((one) => !isInternalLinkLine(one) && one.text)) {
         const [first] = line.runs
         const isEntry = line.listed && !menus.has(block) && !metaHeading.test(heading)
-        if (isEntry && !hasLink(line) && first?.url === '')
-          warn(line.line, t('“{title}” has no web address, so we left it out.', { title: first.text }))
+        if (isEntry && !hasLink(line) && first?.url === '') warn(line.line, noWebAddress(first.text))
         else if (isEntry && (hasLink(line) || resourceKindOfHeading(heading) === 'book'))
           resources.push(resourceOfLine(line, document, { tags }))
         else prose.push(line.line)

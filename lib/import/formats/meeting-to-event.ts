@@ -11,9 +11,8 @@ import {
   formatMonthAndYear,
   resolveDate,
 } from '#lib/import/find-dates-and-times'
-import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { linesIn, type ResourceCandidate, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
+import { linesIn, type ResourceCandidate, trimSigns } from '#lib/import/markdown/link-lines-to-resources'
 import {
   baseNameOf,
   blocksIn,
@@ -23,7 +22,7 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/parse-into-sections'
-import { fieldToSiteMarkdown, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
+import { coverOf, fieldToSiteMarkdown, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { FileDecision, FoundDate, Link, PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
 import { labelKeyOf } from '#lib/import/sets/file-outline'
@@ -212,10 +211,10 @@ function meetingTitleOf(
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
-  const closed = trimmedTextOf([{ text: bare.replace(/\([\s,]*\)|\[\s*\]/g, ' ') }])
+  const closed = trimSigns(bare.replace(/\([\s,]*\)|\[\s*\]/g, ' '))
     .replace(/( [-–—|·@]|[,:])(?: (?:[-–—|·,@]|at(?= [-–—|·,]))(?= |$))+/g, '$1')
     .replaceAll(' ,', ',')
-  const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
+  const title = trimSigns(closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, ''))
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   const numbered = ` #${number}${words ? `: ${words}` : ''}`
   if (number && (community || !words)) return { title: name + numbered, keyTitle: keyName + numbered }
@@ -266,14 +265,12 @@ function plannedEventOf(
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
   const isIntroduced = (block: RootContent) =>
-    textOf(blocks.slice(0, blocks.indexOf(block)).findLast((above) => !onlyLinkIn(above, document)) ?? block).endsWith(
-      ':',
-    )
+    textOf(blocks.slice(0, blocks.indexOf(block)).findLast((above) => !onlyLinkIn(above)) ?? block).endsWith(':')
   const linked = new Map(
     edges
       .slice(0, 20)
       .filter((block) => !isIntroduced(block))
-      .map((block) => [block, onlyLinkIn(block, document)]),
+      .map((block) => [block, onlyLinkIn(block)]),
   )
   const links = [...linked.values()].flatMap((link) => link ?? [])
   // Remove from the text the event's links and generic `<summary>` labels such as "Meeting Notes".
@@ -309,8 +306,8 @@ function plannedEventOf(
   }
 }
 
-function onlyLinkIn(block: RootContent, document: Document): Link | null {
-  const runs = block.type === 'paragraph' ? linesIn(block, document).flatMap((line) => line.runs) : []
+function onlyLinkIn(block: RootContent): Link | null {
+  const runs = block.type === 'paragraph' ? linesIn(block).flatMap((line) => line.runs) : []
   const [run, ...others] = runs.filter(({ text }) => text.trim())
   const hasPicture = block.type === 'paragraph' && block.children.some(({ type }) => type.startsWith('image'))
   return run?.url && others.length === 0 && !hasPicture
@@ -373,17 +370,15 @@ export function meetingOfSection(
 
 /** Reads a list item or table row as an event; null if it has no date. `year` is the year mentioned above it. */
 export function meetingOfLine(
-  item: ResourceCandidate,
+  { text, line, runs, under }: ResourceCandidate,
   document: Document,
   community: string,
   year?: number,
 ): PlannedEvent | null {
-  const text = trimmedTextOf(item.runs)
-  const above = item.under.map(findYear).findLast(Boolean) ?? year
+  const above = under.map(findYear).findLast(Boolean) ?? year
   const written = findDate(text) ?? (above ? findDateWithoutYear(text, above) : null)
-  const date = written && resolveDate(written, item.line, document.reading)
+  const date = written && resolveDate(written, line, document.reading)
   if (!date) return null
-  const { line } = item
   const event = plannedEventOf(document, {
     ...meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, document.reading, community),
     date,
@@ -392,7 +387,7 @@ export function meetingOfLine(
     blocks: [],
     isAnnouncement: true,
   })
-  return { ...event, links: item.runs.flatMap((run) => (run.url ? { label: run.text, url: run.url } : [])) }
+  return { ...event, links: runs.flatMap((run) => (run.url ? { label: run.text, url: run.url } : [])) }
 }
 
 /** Reads a file that has a dated section for each meeting. */

@@ -1,12 +1,7 @@
 import { leadingSentences } from '#lib/import/leading-sentences'
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
-import {
-  linesIn,
-  type ResourceCandidate,
-  resourceOfLine,
-  trimmedTextOf,
-} from '#lib/import/markdown/link-lines-to-resources'
-import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/parse-into-sections'
+import { linesIn, resourceOfLine } from '#lib/import/markdown/link-lines-to-resources'
+import { baseNameOf, type Document, textNode, textOf } from '#lib/import/markdown/parse-into-sections'
 import type { Item, PlannedResource } from '#lib/import/planned-item-types'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'
@@ -25,20 +20,18 @@ export function isTechnologyPage({ body }: Document): boolean {
 /** Returns a library page, a tag with its definition, and resources for the page's talks and interviews. */
 export function readTechnologyPage(document: Document): Item[] {
   const { file, warn } = document.reading
-  const lines = document.blocks.flatMap((block): ResourceCandidate[] =>
-    block.type === 'heading'
-      ? [{ line: lineOf(block), runs: [{ text: textOf(block) }], under: [], listed: false }]
-      : linesIn(block, document),
+  const lines = document.blocks.flatMap((block) =>
+    linesIn(block.type === 'heading' ? { ...block, type: 'paragraph', children: [textNode(textOf(block))] } : block),
   )
   const named = popFrontMatterField(document.data, 'title')?.text
-  const title = named ?? (trimmedTextOf(lines.shift()?.runs ?? []) || baseNameOf(file))
+  const title = named ?? (lines.shift()?.text || baseNameOf(file))
   const [definition, resources] = [[] as string[], [] as PlannedResource[]]
   const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []
   let part: ResourceKind | 'definition' | 'curve' = 'definition'
   let source: string | null = null
   let stage: CurveStage | null = null
   for (const line of lines) {
-    const text = trimmedTextOf(line.runs)
+    const { text } = line
     const whole = line.runs
       .map((run) => (run.url && run.url !== run.text ? `${run.text} (${run.url})` : run.text))
       .join('')

@@ -4,7 +4,8 @@ import type { ReaderContext } from '#lib/import/planned-item-types'
 import { t } from '#lib/translation/t'
 
 /** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
-export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>
+export type FrontMatter = Map<string, Field>
+type Field = { name: string; values: string[]; text: string; line: number }
 
 const frontMatterPattern = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
 
@@ -35,17 +36,13 @@ export function splitFrontMatter(
   const pairs = (error || header ? null : entriesOf(document)) ?? lines.flatMap(parseKeyValueLine)
   const data: FrontMatter = new Map()
   for (const [name, value] of pairs) {
-    const line =
-      firstLine +
-      Math.max(
-        0,
-        lines.findIndex((one) => one.startsWith(name)),
-      )
+    const at = lines.findIndex((one) => one.startsWith(name))
     // Site generators print these values as HTML.
     const values = stringValuesIn(value, 0).map((one) =>
       reading.useLegacyRules ? one : decodeHTMLStrict(one).replaceAll('\u00A0', ' '),
     )
-    if (values.length > 0) data.set(name.toLowerCase(), { name, values, line })
+    if (values.length > 0)
+      data.set(name.toLowerCase(), { name, values, text: values.join(', '), line: firstLine + Math.max(0, at) })
   }
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
 }
@@ -80,14 +77,11 @@ function stringValuesIn(value: unknown, depth: number): string[] {
 }
 
 /** Removes and returns the value of the first of these keys that exists, so that only unused keys stay in `data`. */
-export function popFrontMatterField(
-  data: FrontMatter,
-  ...names: string[]
-): { text: string; values: string[]; line: number } | undefined {
+export function popFrontMatterField(data: FrontMatter, ...names: string[]): Field | undefined {
   const name = names.find((one) => data.has(one)) ?? ''
   const found = data.get(name)
   data.delete(name)
-  return found && { ...found, text: found.values.join(', ') }
+  return found
 }
 
 /** Matches keys that only configure a site generator or a notes app. */

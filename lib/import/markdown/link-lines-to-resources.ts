@@ -14,60 +14,55 @@ import { externalUrlOf } from './to-site-markdown.ts'
 type TextSpan = { text: string; url?: string; target?: string }
 
 /** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */
-export type ResourceCandidate = { line: number; runs: TextSpan[]; under: string[]; listed: boolean }
+export type ResourceCandidate = { line: number; runs: TextSpan[]; text: string; under: string[]; listed: boolean }
 
-function textSpansOf(node: Nodes, document: Document): TextSpan[] {
-  const target = node.type === 'link' ? node.url : undefined
-  if (target !== undefined) {
-    const [text, url] = [textOf(node).trim(), externalUrlOf(target)]
-    return text ? [{ text, target, url: url?.startsWith('http') ? url : '' }] : []
-  }
-  return 'children' in node ? node.children.flatMap((child) => textSpansOf(child, document)) : [{ text: textOf(node) }]
+function textSpansOf(node: Nodes): TextSpan[] {
+  if (node.type !== 'link') return 'children' in node ? node.children.flatMap(textSpansOf) : [{ text: textOf(node) }]
+  const [text, url] = [textOf(node).trim(), externalUrlOf(node.url)]
+  return text ? [{ text, target: node.url, url: url?.startsWith('http') ? url : '' }] : []
 }
 
-export function linesIn(node: RootContent, document: Document, under: string[] = []): ResourceCandidate[] {
+export function linesIn(node: RootContent, under: string[] = []): ResourceCandidate[] {
   if (node.type === 'list')
     return node.children.flatMap((item) => {
       const own = item.children.filter(({ type }) => type === 'paragraph')
-      const runs = own.flatMap((paragraph) => [...textSpansOf(paragraph, document), { text: ' ' }])
-      const inner = runs.some(({ url }) => url !== undefined) ? under : [...under, trimmedTextOf(runs)]
-      const nested = item.children
-        .filter(({ type }) => type === 'list')
-        .flatMap((list) => linesIn(list, document, inner))
+      const runs = own.flatMap((paragraph) => [...textSpansOf(paragraph), { text: ' ' }])
+      const text = trimmedTextOf(runs)
+      const inner = runs.some(({ url }) => url !== undefined) ? under : [...under, text]
+      const nested = item.children.filter(({ type }) => type === 'list').flatMap((list) => linesIn(list, inner))
       const isGroup = inner !== under && nested.some(hasLink)
-      return [...(isGroup ? [] : [{ line: lineOf(item), runs, under, listed: true }]), ...nested]
+      return [...(isGroup ? [] : [{ line: lineOf(item), runs, text, under, listed: true }]), ...nested]
     })
   if (node.type === 'table')
     return node.children.slice(1).map((row) => {
-      const runs = row.children.flatMap((cell) => [...textSpansOf(cell, document), { text: ' - ' }])
-      return { line: lineOf(row), runs, under, listed: true }
+      const runs = row.children.flatMap((cell) => [...textSpansOf(cell), { text: ' - ' }])
+      return { line: lineOf(row), runs, text: trimmedTextOf(runs), under, listed: true }
     })
   if (node.type !== 'paragraph') return []
   const lines: TextSpan[][] = [[]]
-  for (const run of textSpansOf(node, document))
+  for (const run of textSpansOf(node))
     for (const [at, text] of (run.url === undefined ? run.text.split('\n') : [run.text]).entries()) {
       if (at > 0) lines.push([])
       lines.at(-1)?.push({ ...run, text })
     }
   // A paragraph counts as a list if most lines are links. Otherwise it is prose that happens to have links.
-  const listed = lines.filter((runs) => isLinkEntry({ runs })).length > lines.length / 2
-  return lines.map((runs, at) => ({ line: lineOf(node) + at, runs, under, listed }))
+  const listed = lines.filter(isLinkEntry).length > lines.length / 2
+  return lines.map((runs, at) => ({ line: lineOf(node) + at, runs, text: trimmedTextOf(runs), under, listed }))
 }
 
 /** Whether a line begins with a link, or has a bare URL. */
-function isLinkEntry({ runs }: Pick<ResourceCandidate, 'runs'>): boolean {
+function isLinkEntry(runs: readonly TextSpan[]): boolean {
   return runs.some(({ text, url }, at) => url && (isBareUrl(text) || trimmedTextOf(runs.slice(0, at)) === ''))
 }
 
-export const hasLink = ({ runs }: Pick<ResourceCandidate, 'runs'>): boolean => runs.some(({ url }) => url)
+export const hasLink = ({ runs }: ResourceCandidate): boolean => runs.some(({ url }) => url)
 const isBareUrl = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
-export function trimmedTextOf(runs: readonly TextSpan[]): string {
-  const text = runs
-    .map((run) => run.text)
-    .join('')
-    .replace(/\s+/g, ' ')
-    .slice(0, 2000)
+const trimmedTextOf = (runs: readonly TextSpan[]) => trimSigns(runs.map(({ text }) => text).join(''))
+
+/** A text on one line, without the separators and emoji around it. */
+export function trimSigns(written: string): string {
+  const text = written.replace(/\s+/g, ' ').slice(0, 2000)
   return text.replace(/^(?::\w+:|[\s\p{Pd}:|,·\p{Extended_Pictographic}]|\uFE0F|\.(?!\w))+|[\s\p{Pd}:|,·]{1,20}$/gu, '')
 }
 
@@ -112,11 +107,11 @@ export function resourceOfLine(
 /** The parts of a line with a link. `isAround` means the link is mid-sentence, so the whole line is the description. */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
-function splitLinkLine({ runs }: ResourceCandidate, type: ResourceKind | undefined): Parts {
+function splitLinkLine({ runs, text }: ResourceCandidate, type: ResourceKind | undefined): Parts {
   const at = runs.findIndex(({ url }) => url)
   const link = runs[at]
   if (!link) {
-    const [title = '', ...rest] = trimmedTextOf(runs).split(/ \p{Pd} /u)
+    const [title = '', ...rest] = text.split(/ \p{Pd} /u)
     return { title, description: rest.join(' – ') }
   }
   const { url } = link

@@ -86,15 +86,9 @@ function resolveHtmlAndRefsInBlocks(nodes: readonly RootContent[], text: string,
   for (const node of nodes) {
     const last = joined.at(-1)
     // Rejoin HTML that the Markdown parser split at an empty line. If the rest was indented, it was parsed as code.
-    const goesOn = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
-    if (
-      last?.type === 'html' &&
-      last.position &&
-      node.position &&
-      goesOn &&
-      leadingTagOf(last.value) &&
-      leadingTagOf(textOf(node))
-    ) {
+    const mayBeHtml = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
+    const goesOn = mayBeHtml && last?.type === 'html' && leadingTagOf(last.value) && leadingTagOf(textOf(node))
+    if (goesOn && last.position && node.position) {
       last.value += '\n'.repeat(lineOf(node) - last.position.end.line) + textOf(node)
       last.position.end = node.position.end
     } else joined.push(node)
@@ -148,22 +142,15 @@ function resolveInlineHtmlAndRefs(nodes: readonly RootContent[], text: string, c
       const [url, { position }] = [context.urls.get(normalizeLinkLabel(node.identifier)), node]
       if (url === undefined) return [textNode(sourceOf(node, text))]
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
-      return resolveInlineHtmlAndRefs(
-        [withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)],
-        text,
-        context,
-      )
+      return resolveInlineHtmlAndRefs([{ type: 'link', url, position, children: node.children }], text, context)
     }
     // Code such as `handlers[i](event)` is not a link.
     if (node.type === 'link' && /^\w+$/.test(node.url) && /\w/.test(text.charAt(startOf(node) - 1)))
       return [textNode(sourceOf(node, text))]
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
       return [repairBareUrl(node, nodes[at + 1])]
-    return [
-      'children' in node
-        ? withChildren(node, flattenToInline(resolveInlineHtmlAndRefs(node.children, text, context)))
-        : node,
-    ]
+    if (!('children' in node)) return [node]
+    return [withChildren(node, flattenToInline(resolveInlineHtmlAndRefs(node.children, text, context)))]
   })
   return mergeTextNodes(convertInlineHtml(words))
 }

@@ -11,7 +11,7 @@ import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChu
 import { lineOf, textOf } from './syntax-tree-helpers.ts'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './to-standard-markdown.ts'
 
-export { lineOf, nodesIn, textOf } from './syntax-tree-helpers.ts'
+export { lineOf, nodesIn, textNode, textOf } from './syntax-tree-helpers.ts'
 
 /** A heading, the blocks up to the next one, and the sections below it. The root has no heading. */
 export type Section = {
@@ -66,16 +66,9 @@ export async function parseDocument(
   const top = blocks
     .slice(0, 2)
     .filter(({ type }) => type !== 'list')
-    .flatMap((block) =>
-      textOf(block)
-        .split('\n', 15)
-        .filter((line, at) => at < 3 || /^\w+: /.test(line)),
-    )
-  const reason = extractPrivacyReason(
-    data,
-    [baseNameOf(reading.file), ...top.filter((line) => line.length <= 100)],
-    reading.now,
-  )
+    .map((block) => textOf(block).split('\n', 15))
+    .flatMap((lines) => lines.filter((line, at) => line.length <= 100 && (at < 3 || /^\w+: /.test(line))))
+  const reason = extractPrivacyReason(data, [baseNameOf(reading.file), ...top], reading.now)
   if (reason) reading.markPrivate(reason)
   return { data, body, blocks, root: buildSectionTree(blocks), reading }
 }

@@ -5,7 +5,8 @@ import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
 import { t } from '#lib/translation/t'
-import { baseNameOf, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
+import { popFrontMatterField } from './front-matter.ts'
+import { baseNameOf, type Document, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
 import { blockToMarkdown } from './serialize-blocks.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
@@ -16,9 +17,9 @@ import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildr
  * `article` (such as a library page): the site joins lines itself.
  * `lines` (an article from a notes app): line breaks become hard breaks, so that the site keeps them.
  */
-export type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
+type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
 
-type Context = { reading: ReaderContext; style: LineBreakStyle; inLink?: boolean }
+type Context = { reading: ReaderContext; style: LineBreakStyle; line: number; inLink?: boolean }
 
 export const pictureFile = /\.(?:png|jpe?g|gif|webp)$/i
 export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
@@ -44,7 +45,7 @@ export function toSiteMarkdown(
   for (const [at, block] of blocks.entries()) {
     const before = blocks[at - 1]
     const leveled = block.type === 'heading' ? { ...block, depth: Math.min(6, block.depth - top + 2) as 2 } : block
-    const text = rewriteNode(leveled, { reading, style }, 1).map(blockToMarkdown).join('\n\n')
+    const text = rewriteNode(leveled, { reading, style, line: 1 }).map(blockToMarkdown).join('\n\n')
     // Rejoin a long list that was parsed in pieces.
     const goesOn = block.type === 'list' && before?.type === 'list' && before.ordered === block.ordered
     if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text
@@ -59,18 +60,26 @@ export function fieldToSiteMarkdown(text: string, line: number | null, outer: Re
   return toSiteMarkdown(parseEmbeddedText(text, reading), { reading }, 'field')
 }
 
-function rewriteNode(node: RootContent, context: Context, outerLine: number): RootContent[] {
-  const line = node.position ? lineOf(node) : outerLine
+/** The picture that the front matter names, as Markdown; empty if there is none. */
+export function coverOf({ data, reading }: Document): string {
+  const cover = popFrontMatterField(data, 'image', 'cover', 'cover_image', 'heroimage', 'featured_image', 'thumbnail')
+  if (!cover) return ''
+  const block: RootContent = { type: 'paragraph', children: [{ type: 'image', url: cover.values[0] ?? '' }] }
+  return rewriteNode(block, { reading, style: 'article', line: cover.line }).map(blockToMarkdown).join('')
+}
+
+function rewriteNode(node: RootContent, outer: Context): RootContent[] {
+  const context = node.position ? { ...outer, line: lineOf(node) } : outer
   const keepsLines = context.style === 'text' || context.style === 'field'
-  if (node.type === 'image') return convertPictureNode(node, line, context)
-  if (node.type === 'text') return splitTextNode(node.value, line, context)
+  if (node.type === 'image') return convertPictureNode(node, context)
+  if (node.type === 'text') return splitTextNode(node.value, context)
   if (node.type === 'break' && keepsLines) return [textNode('\n')]
   if (!('children' in node)) return [node]
   const isWrapped = node.type === 'paragraph' && context.style === 'text'
   const inner = node.type === 'link' ? { ...context, inLink: true } : context
   const all = isWrapped ? joinWrappedLines(node.children) : node.children
-  const children = mergeTextNodes(all.flatMap((child) => rewriteNode(child, inner, line)))
-  if (node.type === 'link') return convertLink(withChildren(node, children), line, context)
+  const children = mergeTextNodes(all.flatMap((child) => rewriteNode(child, inner)))
+  if (node.type === 'link') return convertLink(withChildren(node, children), context)
   if (!hasInlineChildren(node)) return [withChildren(node, children)]
   const words = trimInlineNodes(children)
   return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
@@ -112,13 +121,14 @@ export function externalUrlOf(target: string): string | null {
 }
 
 const unescapedTextNode = (value: string): RootContent => ({ type: 'text', value, data: { isRaw: true } })
+const warn = ({ reading, line }: Context, message: string) => reading.warn(line, message)
 const isPage = (file: string) => textFile.test(file) || htmlFile.test(file)
 
-function convertLink(link: Link, line: number, context: Context): RootContent[] {
+function convertLink(link: Link, context: Context): RootContent[] {
   const { url: target, children } = link
   const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), textOf(link)]
   if (children.length === 0) {
-    if (url) context.reading.warn(line, t('The link to {url} has no words, so we left it out.', { url }))
+    if (url) warn(context, t('The link to {url} has no words, so we left it out.', { url }))
     return []
   }
   if (file && isPage(file))
@@ -128,16 +138,13 @@ function convertLink(link: Link, line: number, context: Context): RootContent[] 
     return [textNode(words)]
   if (url && !file)
     return [{ ...link, url: unwrapUrl(url), children: words === url ? [textNode(unwrapUrl(url))] : children }]
+  const path = decodedPathOf(target)
   if (/^[^#]/.test(target))
-    context.reading.warn(
-      line,
-      t('The link to “{path}” leads to no page here, so we kept only its words.', { path: decodedPathOf(target) }),
-    )
+    warn(context, t('The link to “{path}” leads to no page here, so we kept only its words.', { path }))
   return children
 }
 
-function convertPictureNode({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
-  const { warn } = context.reading
+function convertPictureNode({ url: target, alt }: Image, context: Context): RootContent[] {
   const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), (alt ?? '').replace(/[[\]\n]/g, '')]
   if (file && pictureFile.test(file)) {
     const path = encodeURIComponent(file).replaceAll(')', '%29').replaceAll('(', '%28')
@@ -145,15 +152,10 @@ function convertPictureNode({ url: target, alt }: Image, line: number, context: 
   }
   if (url && badge.test(url)) return []
   if (url && context.inLink) return [textNode(words || t('Picture'))]
-  if (url) warn(line, t('This picture is on another site, so it stays a link.'))
-  else if (file) warn(line, t('We left out “{file}”. Pictures can be PNG, JPEG, GIF, or WebP.', { file }))
-  else
-    warn(
-      line,
-      t('The picture “{path}” isn’t among the files, so we left it out.', {
-        path: decodedPathOf(target).slice(0, 100),
-      }),
-    )
+  const shownPath = decodedPathOf(target).slice(0, 100)
+  if (url) warn(context, t('This picture is on another site, so it stays a link.'))
+  else if (file) warn(context, t('We left out “{file}”. Pictures can be PNG, JPEG, GIF, or WebP.', { file }))
+  else warn(context, t('The picture “{path}” isn’t among the files, so we left it out.', { path: shownPath }))
   return url ? [{ type: 'image', alt: words, url }] : []
 }
 
@@ -163,11 +165,11 @@ export const wikiLink = /(!?)\[\[([^[\]|\n]{1,300}?)(?:(\\?\|)([^[\]\n]{0,300}))
 /** Matches what needs its own node in a text: a `[[link]]`, a footnote mark, a URL, or a line break. */
 const inlineToken = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
 
-function splitTextNode(text: string, firstLine: number, context: Context): RootContent[] {
+function splitTextNode(text: string, context: Context): RootContent[] {
   // Google Docs leaves a stray `**` around copied text.
   if (text === '**') return []
   const nodes: RootContent[] = []
-  let [from, line] = [0, firstLine]
+  let [from, line] = [0, context.line]
   for (const match of text.matchAll(inlineToken)) {
     const [found, embeds, target, , words = ''] = match
     const address = found.startsWith('http') ? (findUrls(found)[0]?.typed ?? '') : null
@@ -175,7 +177,7 @@ function splitTextNode(text: string, firstLine: number, context: Context): RootC
     nodes.push(textNode(text.slice(from, match.index)))
     from = match.index + (address ?? found).length
     if (address) nodes.push({ type: 'link', url: unwrapUrl(address), children: [textNode(unwrapUrl(address))] })
-    else if (target) nodes.push(...convertWikiLink(target, words, Boolean(embeds), line, context))
+    else if (target) nodes.push(...convertWikiLink(target, words, Boolean(embeds), { ...context, line }))
     else if (found !== '\n') nodes.push(unescapedTextNode(found))
     else {
       nodes.push(context.style === 'lines' ? { type: 'break' } : textNode('\n'))
@@ -185,22 +187,16 @@ function splitTextNode(text: string, firstLine: number, context: Context): RootC
   return [...nodes, textNode(text.slice(from))]
 }
 
-function convertWikiLink(
-  target: string,
-  words: string,
-  embeds: boolean,
-  line: number,
-  context: Context,
-): RootContent[] {
+function convertWikiLink(target: string, words: string, embeds: boolean, context: Context): RootContent[] {
   const name = target.replace(/[#^].*/, '').trim()
   const file = context.reading.find(name)
   if (embeds && pictureFile.test(name)) {
     const alt = /^[\dx]*$/.test(words) ? baseNameOf(name) : words
-    return convertPictureNode({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, line, context)
+    return convertPictureNode({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, context)
   }
   if (file && isPage(file)) return [unescapedTextNode(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
   if (!file && name) return [unescapedTextNode(words ? `[[${name}|${words}]]` : `[[${name}]]`)]
-  if (file) context.reading.warn(line, t('We can’t show “{name}”, so we kept only its name.', { name }))
+  if (file) warn(context, t('We can’t show “{name}”, so we kept only its name.', { name }))
   return [textNode(words || name || target.slice(1))]
 }
 
