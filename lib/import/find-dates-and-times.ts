@@ -1,11 +1,11 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
-import { formatDate, formatMonth } from '#lib/date-format'
+import { formatDate } from '#lib/date-format'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
-export type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
+type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
 const yearFirstDate =
   /(?<!\d)((?:19|20)\d\d)(?:[-./_年 ](\d\d?)[-./_月 ](\d\d?)日?(?![\d:])|(0[1-9]|1[0-2])([0-3]\d)(?![\da-su-z]))/i
@@ -14,27 +14,22 @@ const languages = [chrono.en, chrono.de, chrono.fr, chrono.es, chrono.pt, chrono
 
 const toIsoDate = (year: string | number, month: string | number, day: string | number) =>
   [String(year).padStart(4, '20'), ...[month, day].map((part) => String(part).padStart(2, '0'))].join('-')
+const validDates = (...dates: string[]) => [...new Set(dates)].filter(isValidDateString)
 
 /** The first full date in a line, in numbers or in words. */
 export function findDate(line: string): FoundDate | null {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
   const [iso, year = '', ...parts] = yearFirstDate.exec(text) ?? []
   const [month = '', day = ''] = parts.filter(Boolean)
-  if (iso) return { text: iso, dates: [toIsoDate(year, month, day)].filter(isValidDateString) }
+  if (iso) return { text: iso, dates: validDates(toIsoDate(year, month, day)) }
   const [short, one = '', , other = '', last = ''] = yearLastDate.exec(text) ?? []
-  if (short)
-    return {
-      text: short,
-      dates: [...new Set([toIsoDate(last, one, other), toIsoDate(last, other, one)])].filter(isValidDateString),
-    }
+  if (short) return { text: short, dates: validDates(toIsoDate(last, one, other), toIsoDate(last, other, one)) }
   if (!/(?<!\d)(?:19|20)\d\d(?!\d)/.test(text) || !/(?<!\d)\d\d?(?!\d)/.test(text)) return null
   for (const { strict } of languages)
     for (const { start, text: words } of strict.parse(text)) {
-      const [inYear = 0, inMonth = 0, onDay = 0] = (['year', 'month', 'day'] as const).map((part) =>
-        start.isCertain(part) ? Number(start.get(part)) : 0,
-      )
-      const date = toIsoDate(inYear, inMonth, onDay)
-      if (inYear > 0 && isValidDateString(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
+      const part = (name: chrono.Component) => (start.isCertain(name) ? Number(start.get(name)) : 0)
+      const dates = validDates(toIsoDate(part('year'), part('month'), part('day')))
+      if (part('year') > 0 && dates[0] && words.includes(String(part('year')))) return { text: words, dates }
     }
   return null
 }
@@ -74,7 +69,7 @@ function matchDateParts(forms: readonly RegExp[], line: string) {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
   const found = forms.map((form) => form.exec(text)).find(Boolean)
   const { year, month = '', day = '' } = found?.groups ?? {}
-  return found && { text: found[0], year, month: months.get(month.toLowerCase()) ?? month, day }
+  return found ? { text: found[0], year, month: months.get(month.toLowerCase()) ?? month, day } : null
 }
 
 /** Finds a day and month without a year, such as "March 6", and places it in `year`. */
@@ -82,7 +77,7 @@ export function findDateWithoutYear(line: string, year: number): FoundDate | nul
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
   const found = matchDateParts(dayForms, line)
-  return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isValidDateString) } : null
+  return found ? { text: found.text, dates: validDates(toIsoDate(year, found.month, found.day)) } : null
 }
 
 // Not translated: codes.
@@ -99,8 +94,13 @@ const englishMonths = new Map(
 
 const halfYear = 183 * 86_400_000
 
-/** Finds a day and month without a year, and gives it the year that puts it nearest to `date`. */
-export function findDateNear(text: string, date: string): FoundDate | null {
+/** What supplies the year for a date without one: a year mentioned nearby, or else the previous meeting's date. */
+export type DateContext = { year?: number | undefined; date?: string | undefined }
+
+/** Finds a day and month without a year, and gives it `year`, or else the year that puts it nearest to `date`. */
+export function findDateInContext(text: string, { year, date }: DateContext): FoundDate | null {
+  if (year) return findDateWithoutYear(text, year)
+  if (!date) return null
   const isNear = (found: FoundDate | null) => Math.abs(Date.parse(found?.dates[0] ?? '') - Date.parse(date)) <= halfYear
   return [0, -1, 1].map((step) => findDateWithoutYear(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
 }
@@ -111,20 +111,14 @@ export function findDay(line: string, near?: string): FoundDate | null {
   const text = line
     .replace(/\p{L}{3,}/gu, (word) => englishMonths.get(word.toLowerCase()) ?? word)
     .replace(/(?<=\d) ?[年년月월] ?(?=\d)/g, '-')
-  const year = findYear(text)
-  return (
-    findDate(line) ??
-    (text === line ? null : findDate(text)) ??
-    (year ? findDateWithoutYear(text, year) : near ? findDateNear(text, near) : null)
-  )
+  const full = findDate(line) ?? (text === line ? null : findDate(text))
+  return full ?? findDateInContext(text, { year: findYear(text), date: near })
 }
 
 /** Finds "June 2018", "2018-06" and the like. With `year`, a line that is just "June" counts too. */
 export function findMonth(line: string, year?: number): FoundDate | null {
   const found = matchDateParts(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
-  return found
-    ? { text: found.text, dates: [toIsoDate(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
-    : null
+  return found && { text: found.text, dates: [toIsoDate(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
 }
 
 /** The year in a text; undefined if it names none or several. */
@@ -138,21 +132,16 @@ export function findDateInPath(path: string): FoundDate | null {
   const parts = path.replace(/\.[a-z]+$/i, '').split('/')
   const inWords = (text: string) => findDate(text) ?? findDate(text.replace(/[-_]/g, ' '))
   const year = parts.findLast((part) => /^(?:19|20)\d\d$/.test(part))
-  for (const part of parts.toReversed()) {
-    const found = inWords(part)
-    if (found) return found
-  }
+  const found = parts.toReversed().values().map(inWords).find(Boolean)
   // Handle a year in a folder's name, as in 2024/03/02/notes.md or 2024/March 2.md.
-  return year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null
+  return found ?? (year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null)
 }
 
 /** Lists the order of each unambiguous date in a text: true for 31/01/2024 (day first), false for 01/31/2024. */
 export function detectDayMonthOrders(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLastDate, 'g'))].flatMap(([, one, , other]) => {
-    const [first = 0, second = 0] = [one, other].map(Number)
-    return Math.min(first, second) <= 12 && Math.max(first, second) > 12 && Math.max(first, second) <= 31
-      ? [first > 12]
-      : []
+    const [month = 0, day = 0] = [one, other].map(Number).sort((a, b) => a - b)
+    return month <= 12 && day > 12 && day <= 31 ? [Number(one) === day] : []
   })
 }
 
@@ -241,16 +230,11 @@ const abbreviations: readonly [RegExp, string][] = [
 
 /** The zones that a text declares, as in "time zone: Europe/Berlin" or "PST/PDT timezone". */
 export function timeZonesDeclaredIn(text: string): string[] {
-  const lines = text
-    .matchAll(/time[ _-]?zone|times are in/gi)
-    .take(20)
-    .map(({ index }) => {
-      const before = text
-        .slice(Math.max(0, index - 20), index)
-        .split('\n')
-        .at(-1)
-      return `${before}${text.slice(index, index + 50).split('\n')[0]}`
-    })
+  const mentions = text.matchAll(/time[ _-]?zone|times are in/gi).take(20)
+  const lines = mentions.map(({ index }) => {
+    const before = text.slice(Math.max(0, index - 20), index).split('\n')
+    return `${before.at(-1)}${text.slice(index, index + 50).split('\n')[0]}`
+  })
   return ([...lines].join('\n').match(/\b(?:[A-Z][a-z]+\/[A-Z][\w/]+|[A-Z]{1,3}T)\b/g) ?? []).flatMap((name) => {
     const read = name.includes('/') && isTimeZone(name) ? parseTimeZoneInput(name) : null
     return read && 'zone' in read ? read.zone : (abbreviations.find(([short]) => short.test(name))?.[1] ?? [])
@@ -260,9 +244,4 @@ export function timeZonesDeclaredIn(text: string): string[] {
 /** Formats a date like "March 2, 2024". */
 export function formatLongDate(date: string): string {
   return formatDate(new Date(date), 'UTC')
-}
-
-/** Formats a date's month like "March 2024". */
-export function formatMonthAndYear(date: string): string {
-  return formatMonth(new Date(date), 'UTC')
 }

@@ -33,11 +33,8 @@ export function locationOf(
     .replace(/\(\s*\)|^[\s,;/-]+|[\s,;:/-]{1,9}$/g, '')
   const isCall = written ? online.test(written) && written.length < 30 : addresses.length > 0 && !/map/.test(location)
   const place = isCall || !written ? undefined : written
-  const call = {
-    joinUrl,
-    joinDetails: [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined,
-  }
-  if (place)
-    return { summary, place, ...call, mode: joinUrl || eventModeIn(title) === 'hybrid' ? 'hybrid' : 'in-person' }
-  return { summary, ...call, mode: joinUrl || isCall ? 'online' : eventModeIn(title) }
+  const joinDetails = [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined
+  if (!place) return { summary, joinUrl, joinDetails, mode: joinUrl || isCall ? 'online' : eventModeIn(title) }
+  const mode = joinUrl || eventModeIn(title) === 'hybrid' ? 'hybrid' : 'in-person'
+  return { summary, place, joinUrl, joinDetails, mode }
 }

@@ -1,5 +1,5 @@
 import { localDateOf } from '#lib/dates'
-import { findDateInPath, findYear } from '#lib/import/find-dates-and-times'
+import { findDate, findDateInPath, findDateWithoutYear, findYear } from '#lib/import/find-dates-and-times'
 import {
   baseNameOf,
   type Document,
@@ -13,14 +13,7 @@ import { t } from '#lib/translation/t'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { readPage } from './library-page.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
-import {
-  type DateLine,
-  dateOfFile,
-  findMeetings,
-  headingsWithoutYear,
-  type Meetings,
-  meetingWords,
-} from './meeting-dates.ts'
+import { dateOfFile, findMeetings, type Meetings, meetingWords } from './meeting-dates.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting-to-event.ts'
 import { isTechnologyPage, readTechnologyPage } from './technology-adoption-page.ts'
 
@@ -37,9 +30,8 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   if (values('type', 'layout', 'category', 'categories').some((word) => /^(?:event|meetup|meeting)s?$/i.test(word)))
     return 'notes'
   if (isTechnologyPage(document)) return 'topic'
-  const dates = [(!reading.decided.set && reading.decided.day) || dateOfFile(document), ...dated.values()].map(
-    (dateLine) => dateLine?.written,
-  )
+  const ofFile = (!reading.decided.set && reading.decided.day) || dateOfFile(document)
+  const dates = [ofFile, ...dated.values()].map((dateLine) => dateLine?.written)
   // Dates without a day don't prove a meeting: blogs and link lists are also organized by month.
   const onlyMonths = dates.every((date) => !date || date.onlyMonth)
   const goesByMonth = onlyMonths && (blogFolder.test(file) || isLinkList(document))
@@ -52,11 +44,9 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
     (data.has('location') && /\bnotes\b/i.test(`${file} ${titles}`))
   if (hasDate && data.has('title')) return isMeeting || (inMeetingFolder && file.includes('/')) ? 'notes' : 'page'
   const parts = new Set(sectionsIn(root).map(({ title }) => siteSectionOfHeading(title)))
-  const ownParts = (['about', 'format', 'credits', 'call', 'frequency', 'events'] as const).filter((part) =>
-    parts.has(part),
-  )
+  const ownParts = parts.intersection(new Set(['about', 'format', 'credits', 'call', 'frequency', 'events']))
   const isHome = /^(?:readme|_?index)(?:\.\w+)?$/i.test(file)
-  if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
+  if (ownParts.size >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
   // Month headings alone don't mean meetings, since an essay can have them too.
   const isEssay = root.children.length === 1 && !isGenericTitle(top?.title ?? '') && !isMeeting && !inMeetingFolder
   const hasMeetings = dated.size >= 2 && !goesByMonth && !(isEssay && onlyMonths)
@@ -64,22 +54,21 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   if (isHome && hasMeetings && introduces) return 'community'
   if (hasDate || hasMeetings) return 'notes'
   if (isLinkList(document)) return 'links'
-  if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(siteSectionOfHeading(baseNameOf(file)) ?? ''))
+  if (isHome || ownParts.size >= 2 || /^(?!resources$)./.test(siteSectionOfHeading(baseNameOf(file)) ?? ''))
     return 'community'
   return inMeetingFolder && file.includes('/') ? 'notes' : 'page'
 }
 
 /** Reads a text as meeting notes. Notes without a date can't be an event, so they become a page. */
 async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
-  const hasDay = (dateLine?: DateLine | null) => Boolean(dateLine && !dateLine.written.onlyMonth)
-  const isInSection =
-    !document.reading.decided.day && meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
-  const isOneOfSet = document.reading.decided.kind && findDateInPath(document.reading.file)
+  const { file, now, warn, decided } = document.reading
+  const hasDay = meetings.dated.values().some(({ written }) => !written.onlyMonth)
+  const isInSection = !decided.day && hasDay && dateOfFile(document)?.written.onlyMonth
+  const isOneOfSet = decided.kind && findDateInPath(file)
   if ((meetings.dated.size >= 2 && !isOneOfSet) || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)
-  const { file, now, warn } = document.reading
   const couldBeNotes = event && !event.notes && /^## /m.test(event.summary) && !/agenda/i.test(`${file} ${event.title}`)
-  if (couldBeNotes && !document.reading.decided.isAnnouncement && event.date < localDateOf(now, event.timeZone))
+  if (couldBeNotes && !decided.isAnnouncement && event.date < localDateOf(now, event.timeZone))
     warn(
       null,
       t('We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.'),
@@ -142,8 +131,8 @@ function warnOfMissedMeetings(
           ),
         )
   if (events > 1 || as === 'links') return
-  const [first, ...others] =
-    dated.size < 2 && within.values().every((count) => count < 2) ? headingsWithoutYear(document) : []
+  const sections = dated.size < 2 && within.values().every((count) => count < 2) ? sectionsIn(document.root) : []
+  const [first, ...others] = sections.filter(({ title }) => findDateWithoutYear(title, 2000) && !findDate(title))
   const folder = file.split('/').slice(0, -1).findLast(findYear)
   const isPage = items.some((item) => item.kind === 'entry' && (!item.day || !blogFolder.test(file)))
   if (first && others.length > 0)

@@ -1,9 +1,9 @@
 import type { RootContent } from 'mdast'
 import {
+  type DateContext,
   findDate,
+  findDateInContext,
   findDateInPath,
-  findDateNear,
-  findDateWithoutYear,
   findLabeledDate,
   findMonth,
   findTimes,
@@ -15,7 +15,6 @@ import {
   type Document,
   lineOf,
   type Section,
-  sectionsIn,
   textOf,
 } from '#lib/import/markdown/parse-into-sections'
 import type { FoundDate } from '#lib/import/planned-item-types'
@@ -25,7 +24,7 @@ import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 export type SourceLine = { text: string; line: number | null }
 export type DateLine = SourceLine & { written: FoundDate }
-export type LabeledFacts = Partial<Record<keyof typeof factLabels, SourceLine | undefined>>
+type LabeledFacts = Partial<Record<keyof typeof factLabels, SourceLine | undefined>>
 
 export const factLabels = {
   date: /^(?:(?:event |meeting |meetup |session |start )?date(?: ?(?:and|&|\/) ?time)?|when|day|datum|wann|termin|fecha|data|quand|cuándo)$/i,
@@ -109,19 +108,12 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
     firstLineWithDate([facts.date, facts.time], findLabeledDate) ??
     firstLineWithDate(opening, findDate) ??
     ofPath(findDateInPath(`${reading.root}/${reading.file}`)) ??
-    firstLineWithDate([facts.date, ...titles], (text) => (year ? findDateWithoutYear(text, year) : null)) ??
+    firstLineWithDate([facts.date, ...titles], (text) => findDateInContext(text, { year })) ??
     firstLineWithDate([facts.created], findDate) ??
     firstLineWithDate([...labeled, facts.date], findMonth) ??
     ofPath(names.map((name) => findMonthInTitle(name, year)).findLast(Boolean)) ??
     firstLineWithDate(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
   )
-}
-
-/** What supplies the year for a date without one: a year mentioned above it, or else the previous meeting's date. */
-type DateContext = { year?: number | undefined; date?: string | undefined }
-
-function findDateWithInferredYear(text: string, { year, date }: DateContext): FoundDate | null {
-  return year ? findDateWithoutYear(text, year) : date ? findDateNear(text, date) : null
 }
 
 function isOnlyDate({ text, written }: DateLine): boolean {
@@ -133,7 +125,7 @@ function isOnlyDate({ text, written }: DateLine): boolean {
 function dateOfSection({ title, line, blocks }: Section, above: DateContext): DateLine | null {
   const heading = { text: title, line }
   const { date, time } = findLabeledDateTimeAndPlace(blocks)
-  const withDay = (text: string) => findDate(text) ?? findDateWithInferredYear(text, above)
+  const withDay = (text: string) => findDate(text) ?? findDateInContext(text, above)
   const first = firstLineWithDate(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>
     blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
@@ -141,12 +133,11 @@ function dateOfSection({ title, line, blocks }: Section, above: DateContext): Da
     firstLineWithDate([heading], findDate) ??
     firstLineWithDate([date, time], findLabeledDate) ??
     (first && isOnlyDate(first) ? first : null) ??
-    firstLineWithDate([heading, date], (text) => findDateWithInferredYear(text, above))
-  const month = day
-    ? null
-    : (firstLineWithDate([heading], (text) => findMonthInTitle(text, above.year)) ??
-      firstLineWithDate([date], findMonth))
-  return day ?? (month && !listsDates() ? month : null)
+    firstLineWithDate([heading, date], (text) => findDateInContext(text, above))
+  if (day) return day
+  const month =
+    firstLineWithDate([heading], (text) => findMonthInTitle(text, above.year)) ?? firstLineWithDate([date], findMonth)
+  return month && !listsDates() ? month : null
 }
 
 /** The meetings found in a text. `dated` maps each section that is a meeting to its date. */
@@ -194,8 +185,4 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')
   const year = [...named, baseNameOf(reading.file), reading.file].map(findYear).find(Boolean)
   return { dated: new Map(await walk(root, isOfAll ? ofFile : null, { year })), years, within }
-}
-
-export function headingsWithoutYear({ root }: Document): Section[] {
-  return sectionsIn(root).filter(({ title }) => findDateWithoutYear(title, 2000) && !findDate(title))
 }

@@ -1,14 +1,14 @@
 import type { RootContent } from 'mdast'
+import { formatMonth } from '#lib/date-format'
 import { localDateOf } from '#lib/dates'
 import {
   eventTimeOf,
   findDate,
+  findDateInContext,
   findDateInPath,
-  findDateWithoutYear,
   findTimes,
   findYear,
   formatLongDate,
-  formatMonthAndYear,
   resolveDate,
 } from '#lib/import/find-dates-and-times'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
@@ -37,10 +37,10 @@ import {
   type DateLine,
   dateOfFile,
   findLabeledDateTimeAndPlace,
-  type LabeledFacts,
   type Meetings,
   meetingWords,
   openingLinesOf,
+  type SourceLine,
   weekday,
 } from './meeting-dates.ts'
 
@@ -82,7 +82,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
   const date = found && resolveDate(found.written, found.line, reading, inPath)
   if (!date) return null
-  if (found.line !== null && found.line === findLabeledDateTimeAndPlace(blocks).created?.line)
+  const inText = findLabeledDateTimeAndPlace(blocks)
+  if (found.line !== null && found.line === inText.created?.line)
     reading.warn(
       found.line,
       t('We found only the day on which this page was created, and took it for the day of the meeting.'),
@@ -97,28 +98,20 @@ export function readMeeting(document: Document): PlannedEvent | null {
     )
   popFrontMatterField(data, 'event_date', 'start', 'when')
   popFrontMatterField(data, 'date', 'datum')
-  const inText = findLabeledDateTimeAndPlace(blocks)
   const end = popFrontMatterField(data, 'end_time', 'endtime', 'end')
-  const time = popFrontMatterField(data, 'time', 'start_time', 'starttime') ?? inText.time
-  const place = popFrontMatterField(data, 'location', 'venue', 'place', 'where') ?? inText.place
+  const labeledTime = popFrontMatterField(data, 'time', 'start_time', 'starttime') ?? inText.time
+  const labeledPlace = popFrontMatterField(data, 'location', 'venue', 'place', 'where') ?? inText.place
   // In a set, a time stamp that isn't on a quarter hour is when the file was written.
   const isStamp =
     decided.set && decided.day?.source.startsWith('field:') && /\d:(?!00|15|30|45)\d\d:\d\d/.test(found.text)
-  const facts = {
-    date: isStamp ? undefined : found,
-    time: decided.time ? { ...decided.time, text: normalizeTimes(decided.time.text) } : time,
-    // A long line goes on with other facts, such as "Public transport: …".
-    place: decided.place
-      ? {
-          ...decided.place,
-          text: decided.place.text.replace(/(?<=.{30}),? (?:\p{Lu}\p{L}+ )?\p{L}+: (?!<?http).*/u, ''),
-        }
-      : place,
-  }
+  const ownTime = decided.time ? { ...decided.time, text: normalizeTimes(decided.time.text) } : labeledTime
+  // A long line goes on with other facts, such as "Public transport: …".
+  const place =
+    decided.place?.text.replace(/(?<=.{30}),? (?:\p{Lu}\p{L}+ )?\p{L}+: (?!<?http).*/u, '') ?? labeledPlace?.text
   for (const line of [decided.day, decided.time, decided.title, decided.place])
     data.delete(line?.source.split('field:')[1] ?? '')
 
-  const isAnnouncement = isAnnouncementFile(document, facts.place !== undefined)
+  const isAnnouncement = isAnnouncementFile(document, place !== undefined)
 
   const [first] = openingLinesOf(blocks)
   const isHeading = first?.block.type === 'heading'
@@ -136,14 +129,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
     .replace(found.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
-  const titled = meetingTitleOf(
-    decided.title?.text ??
-      named ??
-      (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
-    date,
-    found.written,
-    reading,
-  )
+  const ownTitle = named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase()))
+  const titled = meetingTitleOf(decided.title?.text ?? ownTitle, date, found.written, reading)
 
   // A first heading that repeats the title would become a topic.
   const top = root.children[0]
@@ -156,26 +143,25 @@ export function readMeeting(document: Document): PlannedEvent | null {
     (block) => !(usesFirst && isHeading && block === first.block) && !(repeatsTitle && block === top.heading),
   )
   const event = plannedEventOf(document, {
-    ...titled,
+    titled,
     date,
     line: found.line,
     onlyMonth: found.written.onlyMonth,
-    facts,
+    time: ownTime ?? (isStamp ? undefined : found),
+    place,
     blocks: rest,
     isAnnouncement,
     without: usesFirst && !isHeading ? first.text : '',
   })
   const endTime = end ? findTimes(end.text, date)?.start : undefined
-  const links = [...data].filter(
-    ([, { values }]) => /^https?:\/\/\S+$/.test(values.join(' ')) && !/image|cover/.test(values.join('')),
-  )
   const cover = coverOf(document)
-  for (const [key, { name, values }] of links)
-    if (data.delete(key)) event.links.push({ label: linkLabelOf(name), url: values.join('') })
+  for (const [key, { name, text: url }] of data)
+    if (/^https?:\/\/\S+$/.test(url) && !/image|cover/.test(url)) {
+      event.links.push({ label: linkLabelOf(name), url })
+      data.delete(key)
+    }
   // A field of whole sentences introduces the event, whatever its name.
-  const prose = [...data].flatMap(([key, { values }]) =>
-    values.length === 1 && /^(?:\S+ ){12}/.test(values.join()) ? key : [],
-  )
+  const prose = [...data].flatMap(([key, { values, text }]) => (!values[1] && /^(?:\S+ ){12}/.test(text) ? key : []))
   const intro = popFrontMatterField(data, 'description', 'summary', ...prose)
   const lead = intro && fieldToSiteMarkdown(intro.text, intro.line, reading)
   for (const [key, { values }] of data) if (named?.split(/[ #]/).includes(values.join())) data.delete(key)
@@ -230,18 +216,21 @@ function meetingTitleOf(
   })
   const keyTitle = `${keyName} ${found.onlyMonth ? 'in' : 'on'} ${american}`
   const dated = found.onlyMonth
-    ? t('{name} in {month}', { name, month: formatMonthAndYear(date) })
+    ? t('{name} in {month}', { name, month: formatMonth(new Date(date), 'UTC') })
     : t('{name} on {date}', { name, date: formatLongDate(date) })
   return { title: dated, keyTitle, hasPlaceholderTitle: keyName === unnamedCommunity }
 }
 
 type Title = Pick<PlannedEvent, 'title' | 'keyTitle' | 'hasPlaceholderTitle'>
 
-type EventParts = Title & {
+type EventParts = {
+  titled: Title
   date: string
   line: number | null
   onlyMonth?: true | undefined
-  facts: LabeledFacts
+  /** The line that may have the time of day. */
+  time: SourceLine | undefined
+  place?: string | undefined
   blocks: readonly RootContent[]
   /** Whether the text is the event’s description, and not its notes. */
   isAnnouncement: boolean
@@ -249,12 +238,10 @@ type EventParts = Title & {
   without?: string
 }
 
-function plannedEventOf(
-  document: Document,
-  { title, keyTitle, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: EventParts,
-): PlannedEvent {
+function plannedEventOf(document: Document, parts: EventParts): PlannedEvent {
+  const { titled, date, line, onlyMonth, time, place = '', blocks, isAnnouncement, without = '' } = parts
   const { reading } = document
-  const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
+  const when = eventTimeOf(date, time?.text ?? '', time?.line ?? line, reading)
   if (onlyMonth)
     reading.warn(
       line,
@@ -264,39 +251,30 @@ function plannedEventOf(
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
-  const isIntroduced = (block: RootContent) =>
-    textOf(blocks.slice(0, blocks.indexOf(block)).findLast((above) => !onlyLinkIn(above)) ?? block).endsWith(':')
-  const linked = new Map(
-    edges
-      .slice(0, 20)
-      .filter((block) => !isIntroduced(block))
-      .map((block) => [block, onlyLinkIn(block)]),
-  )
-  const links = [...linked.values()].flatMap((link) => link ?? [])
+  const linked = new Map<RootContent, Link>()
+  for (const block of edges.slice(0, 20)) {
+    const link = onlyLinkIn(block)
+    const intro = link && blocks.slice(0, blocks.indexOf(block)).findLast((above) => !onlyLinkIn(above))
+    if (link && !textOf(intro ?? block).endsWith(':')) linked.set(block, link)
+  }
+  const links = [...linked.values()]
   // Remove from the text the event's links and generic `<summary>` labels such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && genericTitle.test(textOf(block))),
   )
-  const written = toSiteMarkdown(withLabelsAndAttendance(text, reading.decided), document, 'text')
-  const whole = without
-    ? written
-        .replace(without, '')
-        .replace(/\n{3,}/, '\n\n')
-        .trim()
-    : written
+  const written = toSiteMarkdown(withLabelsAndAttendance(text, reading.decided), document, 'text').replace(without, '')
+  const whole = without ? written.replace(/\n{3,}/, '\n\n').trim() : written
   const isUpcoming = when.date > localDateOf(reading.now, when.timeZone)
   const isSummary = (isAnnouncement || isUpcoming) && whole.length <= limits.summary
   const [, lead = '', notes = whole] = /^([^\n!#|*-][^\n]{0,500}[.!?])\n\n(## [\s\S]*)/.exec(whole) ?? []
-  const where = locationOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)
+  const where = locationOf(titled.title, place.replace(/ \(map\)$/i, ''), isSummary ? whole : lead)
   return {
     kind: 'event',
-    key: `event:${date}:${(keyTitle ?? title).toLowerCase()}:${when.startTime ?? ''}`,
+    key: `event:${date}:${(titled.keyTitle ?? titled.title).toLowerCase()}:${when.startTime ?? ''}`,
     file: reading.file,
     line,
-    title,
-    keyTitle,
-    hasPlaceholderTitle,
+    ...titled,
     ...when,
     ...where,
     mode: where.mode ?? eventModeIn(links.map(({ label }) => label).join(' ')),
@@ -307,12 +285,9 @@ function plannedEventOf(
 }
 
 function onlyLinkIn(block: RootContent): Link | null {
-  const runs = block.type === 'paragraph' ? linesIn(block).flatMap((line) => line.runs) : []
-  const [run, ...others] = runs.filter(({ text }) => text.trim())
-  const hasPicture = block.type === 'paragraph' && block.children.some(({ type }) => type.startsWith('image'))
-  return run?.url && others.length === 0 && !hasPicture
-    ? { label: run.text.replace(/:? #\p{L}.*/u, ''), url: run.url }
-    : null
+  if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return null
+  const [run, ...others] = linesIn(block).flatMap(({ runs }) => runs.filter(({ text }) => text.trim()))
+  return run?.url && others.length === 0 ? { label: run.text.replace(/:? #\p{L}.*/u, ''), url: run.url } : null
 }
 
 /** Matches labels of lists that are not discussion topics, such as the agenda or the attendees. */
@@ -349,13 +324,14 @@ export function meetingOfSection(
   const all = blocksIn(section)
   const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
   const facts = findLabeledDateTimeAndPlace(section.blocks)
-  const hasTime = facts.date && findTimes(facts.date.text, date)
+  const { text } = facts.date && findTimes(facts.date.text, date) ? facts.date : found
   const event = plannedEventOf(document, {
-    ...meetingTitleOf(section.title, date, found.written, document.reading, community),
+    titled: meetingTitleOf(section.title, date, found.written, document.reading, community),
     date,
     line: section.line,
     onlyMonth: found.written.onlyMonth,
-    facts: { ...facts, date: hasTime ? facts.date : found },
+    time: facts.time ?? { text, line: section.line },
+    place: facts.place?.text,
     blocks,
     isAnnouncement: community !== '' && blocks.every(({ type }) => type === 'paragraph'),
   })
@@ -376,17 +352,11 @@ export function meetingOfLine(
   year?: number,
 ): PlannedEvent | null {
   const above = under.map(findYear).findLast(Boolean) ?? year
-  const written = findDate(text) ?? (above ? findDateWithoutYear(text, above) : null)
+  const written = findDate(text) ?? findDateInContext(text, { year: above })
   const date = written && resolveDate(written, line, document.reading)
   if (!date) return null
-  const event = plannedEventOf(document, {
-    ...meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, document.reading, community),
-    date,
-    line,
-    facts: { date: { text, line } },
-    blocks: [],
-    isAnnouncement: true,
-  })
+  const titled = meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, document.reading, community)
+  const event = plannedEventOf(document, { titled, date, line, time: { text, line }, blocks: [], isAnnouncement: true })
   return { ...event, links: runs.flatMap((run) => (run.url ? { label: run.text, url: run.url } : [])) }
 }
 

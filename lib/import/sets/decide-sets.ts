@@ -97,15 +97,10 @@ function attachOtherFilesInFolders(meetings: FileSet, sets: readonly FileSet[]):
   Object.assign(notes, { notesOf: meetings.path, isKindUncertain: false, facts: [], disagreements: [] })
   for (const file of notes.files) {
     const meeting = meetingOf(file)
-    const { day, time } = meeting?.decided ?? {}
-    if (!meeting || !day) continue
-    Object.assign(file.decided, {
-      day,
-      time,
-      sameMeetingAs: meeting.file,
-      isAnnouncement: false,
-      kind: meetings.kind ?? undefined,
-    })
+    if (!meeting?.decided.day) continue
+    const { day, time } = meeting.decided
+    const kind = meetings.kind ?? undefined
+    Object.assign(file.decided, { day, time, kind, sameMeetingAs: meeting.file, isAnnouncement: false })
     meeting.decided.isAnnouncement = true
   }
 }
@@ -159,28 +154,22 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
     const [first = decided.day] = lines
     // Two files with one day suggest that one was copied from the other. Prefer a later day that no file has.
     const corrected = first && byDay.get(first.day)?.[1] && lines.find(({ day }) => day > first.day && !byDay.has(day))
-    Object.assign(
-      decided,
-      { set: path, labels, attendees, day: corrected ?? first, time },
-      chosenFactsOf(file, options, path),
-    )
+    const chosen = chosenFactsOf(file, options, path)
+    Object.assign(decided, { set: path, labels, attendees, day: corrected ?? first, time }, chosen)
     if (!decided.day) continue
     const { day } = decided.day
     previousDay = day
     // A file that is named after an earlier day than the minutes is their invitation, if the names share a word.
     const minutes = (dayOf(file, 'name') || day) < day && byDay.get(day)?.find((one) => dayOf(one, 'name') === day)
-    const sharesWord =
-      minutes &&
-      baseNameOf(minutes.file)
-        .match(/\p{L}{4,}/gu)
-        ?.some((word) => file.file.includes(word))
-    if (sharesWord) Object.assign(decided, { sameMeetingAs: minutes.file, isAnnouncement: true })
-    else if (minutes) Object.assign(decided, { day: file.sources.get('name') }, chosenFactsOf(file, options, path))
+    if (minutes) {
+      const words = baseNameOf(minutes.file).match(/\p{L}{4,}/gu)
+      if (words?.some((word) => file.file.includes(word)))
+        Object.assign(decided, { sameMeetingAs: minutes.file, isAnnouncement: true })
+      else Object.assign(decided, { day: file.sources.get('name') }, chosen)
+    }
     const otherDayLines = lines.filter((line) => !(file.hasFrontMatter && ranked.posted.has(line.source)))
-    const choices = new Map(
-      [...otherDayLines, decided.day].map((line) => [line.day, { source: line.source, day: line.day }]),
-    )
-    if (choices.size > 1)
+    const choices = new Map([...otherDayLines, decided.day].map(({ source, day }) => [day, { source, day }]))
+    if (choices.size > 1 && disagreements.length < maxListedRows)
       disagreements.push({ file: file.file, source: decided.day.source, options: [...choices.values()] })
   }
   const days = [...new Set(files.flatMap(({ decided }) => decided.day?.day ?? []))]
@@ -203,11 +192,7 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
   }
   const kind = chosenKindOf(path, options) ?? (areMeetings ? 'notes' : null)
   const row = { path, files, count: files.length, kind, notesOf: null, isKindUncertain: isDated && !kind, weekday }
-  return {
-    ...row,
-    facts: facts.map((fact) => factRowOf(files, fact)),
-    disagreements: disagreements.slice(0, maxListedRows),
-  }
+  return { ...row, facts: facts.map((fact) => factRowOf(files, fact)), disagreements }
 }
 
 function factRowOf(files: readonly DecidedFile[], fact: Fact): SetRow['facts'][number] {

@@ -41,8 +41,7 @@ export function outlineOf(file: string, text: string, dayFirst: boolean | null) 
     if (!sources.has(source)) sources.set(source, { source, text, line, written, day: '' })
   }
   add('name', { text: baseNameOf(file).replace(/(?<!\d)[-_]|[-_](?!\d)/g, ' '), line: null }, findDateInPath(file))
-  for (const [key, { values, line }] of data)
-    add(key === 'title' ? key : `field:${key}`, { text: values.join(', '), line })
+  for (const [key, field] of data) add(key === 'title' ? key : `field:${key}`, field)
   if (lines[0]?.isHeading) add('title', lines[0])
   const subtitle = lines.filter(({ isHeading }) => isHeading)[1]
   if (subtitle) add('subtitle', subtitle)
@@ -66,31 +65,20 @@ export function outlineOf(file: string, text: string, dayFirst: boolean | null) 
   const isItem = (at: number) => /^\s*(?:[-*+]|\d+\.) /.test(lines[at]?.raw ?? '')
   const prose = lines.filter(({ isHeading }) => !isHeading)
   const fileLinks = prose.filter(({ raw }) => /^[\s\d.*+|-]*\[[^\]]+\]\((?![a-z]+:|#)/.test(raw))
-  const isIndex =
-    fileLinks.length > 0.8 * prose.length &&
-    file.includes('/') &&
-    !sources.get('name')?.day &&
-    !month &&
-    !data.has('date')
+  const isDated = sources.get('name')?.day || month || data.has('date')
+  const isIndex = fileLinks.length > 0.8 * prose.length && file.includes('/') && !isDated
   // Below the second heading, only a visible URL may be the call's link. Links with words name speakers or topics.
   const topLines = lines
     .slice(0, 10)
     .filter(({ line, text }) => line < (subtitle?.line ?? Infinity) || text.includes('/'))
-  const top = [...[...data.values()].flatMap(({ values }) => values), ...topLines.map(({ raw }) => raw)]
-  return {
-    ...{ file, sources, month, hasFrontMatter: data.has('title'), isIndex },
-    headings: lines
-      .filter(({ isHeading }, at) => isHeading || (!isItem(at) && isItem(at + 1)))
-      .map(({ text }) => labelKeyOf(text)),
-    checked: lines.flatMap(({ text }) => (/^\[x\] /i.test(text) ? labelKeyOf(text.slice(4)) : [])),
-    boxes: lines.flatMap(({ text }) => (/^\[[ x]\] /i.test(text) ? labelKeyOf(text.slice(4)) : [])),
-    topUrls: findUrls(
-      top
-        .join(' ')
-        .replace(/\]\(|\*/g, ' ')
-        .replaceAll('\\', ''),
-    ).map(({ url }) => unwrapUrl(url)),
-  }
+  const top = [...[...data.values()].flatMap(({ values }) => values), ...topLines.map(({ raw }) => raw)].join(' ')
+  const topUrls = findUrls(top.replace(/\]\(|\*/g, ' ').replaceAll('\\', '')).map(({ url }) => unwrapUrl(url))
+  const headings = lines
+    .filter(({ isHeading }, at) => isHeading || (!isItem(at) && isItem(at + 1)))
+    .map(({ text }) => labelKeyOf(text))
+  const checked = lines.flatMap(({ text }) => (/^\[x\] /i.test(text) ? labelKeyOf(text.slice(4)) : []))
+  const boxes = lines.flatMap(({ text }) => (/^\[[ x]\] /i.test(text) ? labelKeyOf(text.slice(4)) : []))
+  return { file, sources, month, hasFrontMatter: data.has('title'), isIndex, headings, checked, boxes, topUrls }
 }
 
 /** Counts the files that have each value. */

@@ -33,7 +33,7 @@ export const timesIn = (text: string) => findTimes(normalizeTimes(text), '2000-0
 const hasWords = /^(?!true$|false$|<?http).*\p{L}/u
 
 /** What a line would give as each fact; empty if nothing. Only quarter hours count, as other times are those of posting. */
-export const factValueOf: Record<Fact, (candidate: FactLine) => string> = {
+const factValueOf: Record<Fact, (candidate: FactLine) => string> = {
   day: ({ day }) => day,
   time: ({ text }) => /^(?!00:00)\d\d:(?:00|15|30|45)/.exec(timesIn(text)?.start ?? '')?.[0] ?? '',
   title: ({ text, source }) => (source !== 'text' && text.length <= 120 && hasWords.test(text) ? text : ''),
@@ -75,10 +75,8 @@ export function rankSources(files: readonly Outline[]): { day: string[]; time: s
       if (namesOtherMeetings) ofOtherMeetings.add(namesOwnDay(late) ? early : late)
       else if (/^(?:name|field:)/.test(early) && !isUnrelated(late)) posted.add(early)
     }
-  const usable = (all: typeof days) =>
-    all.flatMap(({ source }) =>
-      (ofOtherMeetings.has(source) && !namesOwnDay(source)) || /:next/.test(source) ? [] : source,
-    )
+  const isUsable = (source: string) => (!ofOtherMeetings.has(source) || namesOwnDay(source)) && !/:next/.test(source)
+  const usable = (all: typeof days) => all.map(({ source }) => source).filter(isUsable)
   const penaltyOf = (source: string) => Number(posted.has(source)) + 2 * Number(isUnrelated(source))
   const day = usable(days).sort((a, b) => penaltyOf(a) - penaltyOf(b))
   const times = sourcesOfFact(files, 'time').filter(({ source }) => penaltyOf(source) === 0)
