@@ -42,10 +42,8 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
     for (const [, letters = '', row, rest] of found) {
       const isEmpty = rest?.endsWith('/')
       if (!isEmpty && Number(row) > maxRowsRead) return tooManyRowsError()
-      width = Math.max(
-        width,
-        [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0),
-      )
+      const column = [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
+      width = Math.max(width, column)
       height = Math.max(height, Number(row))
     }
     cells += width * height

@@ -43,12 +43,17 @@ class DamagedExportError extends Error {
 export async function readExport(files: readonly SourceFile[], root: string): Promise<Result<CommunityPlan>> {
   const folder = files.some(({ path }) => path === root + manifestFile) ? root : `${root}private/`
   const byPath = new Map(files.map((file) => [file.path, file]))
+  const fileOf = (name: string): SourceFile => {
+    const path = folder + name
+    const file = byPath.get(path)
+    if (file) return file
+    // A list that earlier releases didn't export counts as empty.
+    const isOptional = optionalLists.some((list) => name === `${list}.json`)
+    if (isOptional) return { path, size: 2, read: async () => Buffer.from('[]') }
+    throw new DamagedExportError({ file: path, line: null }, t('This file is missing.'))
+  }
   try {
-    return await readExportFiles((name) => {
-      const file = byPath.get(folder + name) ?? emptyListFile(folder, name)
-      if (!file) throw new DamagedExportError({ file: folder + name, line: null }, t('This file is missing.'))
-      return file
-    })
+    return await readExportFiles(fileOf)
   } catch (error) {
     if (error instanceof DamagedExportError)
       return refuseImportOfFile({ ...error.origin, message: `${error.message} ${t('Export the community again.')}` })
@@ -56,17 +61,9 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   }
 }
 
-/** An empty stand-in file for a JSON list that earlier releases didn't export; undefined for any other file. */
-function emptyListFile(folder: string, name: string): SourceFile | undefined {
-  if (!optionalLists.some((list) => name === `${list}.json`)) return undefined
-  return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }
-}
-
 async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
-  const { version } = await readValidatedJson(
-    fileOf(manifestFile),
-    z.object({ format: z.literal(manifest.format), version: z.int() }),
-  )
+  const manifestSchema = z.object({ format: z.literal(manifest.format), version: z.int() })
+  const { version } = await readValidatedJson(fileOf(manifestFile), manifestSchema)
   if (version > manifest.version)
     return refuseImportOfFile({
       file: fileOf(manifestFile).path,
@@ -110,7 +107,7 @@ async function readJson(file: SourceFile): Promise<{ text: string; value: unknow
   }
 }
 
-function validateOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknown, origin: Origin): z.output<Schema> {
+function validateOrThrow<T>(schema: z.ZodType<T>, value: unknown, origin: Origin): T {
   const { success, data, error } = schema.safeParse(value)
   if (success) return data
   const { path = [], message = '' } = error.issues[0] ?? {}
@@ -119,10 +116,7 @@ function validateOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknow
   throw new DamagedExportError(origin, t('This is not valid ({cause}).', { cause }))
 }
 
-async function readValidatedJson<Schema extends z.ZodType>(
-  file: SourceFile,
-  schema: Schema,
-): Promise<z.output<Schema>> {
+async function readValidatedJson<T>(file: SourceFile, schema: z.ZodType<T>): Promise<T> {
   return validateOrThrow(schema, (await readJson(file)).value, { file: file.path, line: null })
 }
 

@@ -12,33 +12,22 @@ const number = z.coerce.number().catch(0)
 const flag = z.boolean().catch(false)
 const arrayOrEmpty = <T extends z.ZodType>(item: T) => z.array(item).catch([])
 
+const listSchema = z.object({ id: text, name: text, closed: flag, pos: number })
+const cardSchema = listSchema.extend({
+  idList: text,
+  desc: text,
+  badges: z.object({ votes: number, comments: number }).catch({ votes: 0, comments: 0 }),
+  idMembersVoted: arrayOrEmpty(z.unknown()),
+  labels: arrayOrEmpty(z.object({ name: text })),
+  attachments: arrayOrEmpty(z.object({ name: text, url: text, isUpload: flag })),
+})
+const checkItemSchema = z.object({ name: text, state: text, pos: number })
+const commentSchema = z.object({ text, card: z.object({ id: text }) })
 const trelloBoardSchema = z.object({
-  lists: z.array(z.object({ id: text, name: text, closed: flag, pos: number })),
-  cards: z.array(
-    z.object({
-      ...{ id: text, idList: text, name: text, desc: text, closed: flag, pos: number },
-      badges: z.object({ votes: number, comments: number }).catch({ votes: 0, comments: 0 }),
-      idMembersVoted: arrayOrEmpty(z.unknown()),
-      labels: arrayOrEmpty(z.object({ name: text })),
-      attachments: arrayOrEmpty(z.object({ name: text, url: text, isUpload: flag })),
-    }),
-  ),
-  checklists: arrayOrEmpty(
-    z.object({
-      idCard: text,
-      pos: number,
-      checkItems: arrayOrEmpty(z.object({ name: text, state: text, pos: number })),
-    }),
-  ),
-  actions: arrayOrEmpty(
-    z.object({
-      type: text,
-      data: z
-        .object({ text, card: z.object({ id: text }) })
-        .nullable()
-        .catch(null),
-    }),
-  ),
+  lists: z.array(listSchema),
+  cards: z.array(cardSchema),
+  checklists: arrayOrEmpty(z.object({ idCard: text, pos: number, checkItems: arrayOrEmpty(checkItemSchema) })),
+  actions: arrayOrEmpty(z.object({ type: text, data: commentSchema.nullable().catch(null) })),
 })
 
 const sortedByPosition = <T extends { pos: number }>(all: readonly T[]) => all.toSorted((a, b) => a.pos - b.pos)
@@ -55,17 +44,17 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
   if (!data) return null
   const lists = new Map(data.lists.map((list) => [list.id, list]))
   const checklists = Map.groupBy(data.checklists, ({ idCard }) => idCard)
-  const comments = Map.groupBy(
-    data.actions.filter(({ type }) => type === 'commentCard').toReversed(),
-    (action) => action.data?.card.id,
-  )
+  const allComments = data.actions.flatMap((action) => (action.type === 'commentCard' && action.data) || [])
+  const comments = Map.groupBy(allComments.toReversed(), ({ card }) => card.id)
+  const markdownOf = (written: string) => fieldToSiteMarkdown(written.slice(0, 20_000), null, reading)
   const listPositionOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
   const topics: PlannedTopic[] = []
   for (const card of data.cards.toSorted((a, b) => listPositionOf(a) - listPositionOf(b) || a.pos - b.pos)) {
     await yieldIfBusy()
+    const title = card.name
     const list = lists.get(card.idList)
     if (card.closed || list?.closed) {
-      warn(null, t('The card “{title}” is archived, so we left it out.', { title: card.name }))
+      warn(null, t('The card “{title}” is archived, so we left it out.', { title }))
       continue
     }
     const steps = sortedByPosition(checklists.get(card.id) ?? []).flatMap(({ checkItems }) =>
@@ -73,26 +62,15 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     )
     const cardComments = comments.get(card.id) ?? []
     // Comments can be missing, since Trello exports only a board's last 1,000 actions.
-    if (card.badges.comments > cardComments.length)
-      warn(
-        null,
-        t('Trello’s export lacks {count} of the comments on “{title}”.', {
-          count: card.badges.comments - cardComments.length,
-          title: card.name,
-        }),
-      )
+    const count = card.badges.comments - cardComments.length
+    if (count > 0) warn(null, t('Trello’s export lacks {count} of the comments on “{title}”.', { count, title }))
     if (card.attachments.some(({ isUpload }) => isUpload))
-      warn(
-        null,
-        t('The files of “{title}” stay at Trello, where their links may need a sign-in.', { title: card.name }),
-      )
+      warn(null, t('The files of “{title}” stay at Trello, where their links may need a sign-in.', { title }))
     const labels = card.labels.flatMap(({ name }) => name || [])
     const details = [
-      fieldToSiteMarkdown(card.desc.slice(0, 20_000), null, reading),
+      markdownOf(card.desc),
       steps.map(({ name, state }) => `- [${state === 'complete' ? 'x' : ' '}] ${name}`).join('\n'),
-      ...cardComments
-        .slice(0, 100)
-        .map(({ data }) => fieldToSiteMarkdown(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
+      ...cardComments.slice(0, 100).map((comment) => markdownOf(comment.text).replace(/^/gm, '> ')),
       card.attachments.map(({ name, url }) => `- ${linkTo(name || url, url)}`).join('\n'),
       labels.length > 0 && t('Labels: {labels}', { labels: escapeMarkdown(labels.join(', ')) }),
     ]
@@ -101,7 +79,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
       key: `topic:${card.id || card.name}`,
       file,
       line: null,
-      title: card.name,
+      title,
       details: details.filter(Boolean).join('\n\n'),
       votes: Math.min(100_000, Math.max(Math.trunc(card.badges.votes), card.idMembersVoted.length)),
       list: list?.name ?? '',
