@@ -1,5 +1,6 @@
 import { passcodeWord } from '#lib/import/calls/remove-call-details-from-text'
 import { t } from '#lib/translation/t'
+import { looksLikeEmail } from './rules-table-rows.ts'
 
 const passwordField = new RegExp(
   `^(?!pin$|meeting|conference|webinar)(?:(?:login|encrypted)[_ ]?)?${passcodeWord}$|^card_?number$`,
@@ -12,11 +13,24 @@ export function passwordsOrHistoryRefusalOf(text: string): string | null {
   const start = text.slice(0, 200_000).trimStart()
   const fields = fieldNamesOf(start).map((name) => name.replaceAll('"', '').trim())
   const has = (field: RegExp) => fields.some((name) => field.test(name))
-  if (has(passwordField) && /https?:|www\./i.test(start))
+  if ((has(passwordField) && /https?:|www\./i.test(start)) || isHeaderlessLoginTable(start))
     return t('This file has saved passwords, so we import nothing of it.')
   // The class marks an entry in Google Takeout's "My Activity".
   const isHistory = (has(visitField) && !has(/^e-?mail/i)) || start.includes('class="outer-cell mdl-cell')
   return isHistory ? t('This file is a browsing history, so we import nothing of it.') : null
+}
+
+/** Whether at least half the first rows are name, URL, user and password. Links with tags can have one such sign. */
+function isHeaderlessLoginTable(text: string): boolean {
+  const lines = text.replaceAll('"', '').split('\n', 20).filter(Boolean)
+  const logins = lines.filter((line) => {
+    const [name, url = '', user = '', password = ''] = line.split(/[,;\t]/, 4)
+    const host = URL.parse(url)?.hostname
+    if (!host || !/\p{L}/u.test(user) || !/^(?!https?:|\d{4}-)\S{6,128}$/.test(password)) return false
+    const isMixed = /\p{L}/u.test(password) && /\d/.test(password)
+    return [name === host, looksLikeEmail(user), isMixed, /[!$%^&*?]/.test(password)].filter(Boolean).length >= 2
+  })
+  return Boolean(lines[0]?.includes('://')) && logins.length >= lines.length / 2
 }
 
 /** The keys of JSON, the labels of a text that is only logins, or the cells of what may be a table's header. */

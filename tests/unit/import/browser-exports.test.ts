@@ -12,6 +12,9 @@ it.each([
   ['a.csv', 'Title,Login URL,Login Password\nBank,www.example.org,x', 'saved passwords'],
   ['a.txt', `Website URL: ${url}\nLogin: ana\nPassword: x`, 'saved passwords'],
   ['a.csv', `name,login_uri,login_password\nBank,${url},x`, 'saved passwords'],
+  ['a.csv', `example.org,${url},ana,hunter22\nexample.org,${url},bo,letmein`, 'saved passwords'],
+  ['a.csv', `"Bank";"${url}";"ana@example.org";"hunter22";"A note"`, 'saved passwords'],
+  ['a.csv', `Bank,${url},ana,S3cret!x`, 'saved passwords'],
   ['a.json', JSON.stringify({ items: [{ login: { uris: [{ uri: url }], password: 'x' } }] }), 'saved passwords'],
   ['a.json', JSON.stringify({ history: [{ url, title: 'Bank', time_usec: 1 }] }), 'browsing history'],
   ['a.csv', `DateTime,NavigatedToUrl,PageTitle\n2024,${url},Bank`, 'browsing history'],
@@ -35,6 +38,17 @@ it.each([bookmarks, { 'a.csv': `url,title\n${url},Cups` }, { 'a.json': JSON.stri
     expect([await statusWith(false), await statusWith(true)]).toEqual([['suggested'], [undefined]])
   },
 )
+
+it.each([
+  `Cups,${url},talk,PyCon2024`,
+  `example.org,${url},tools,unread`,
+  `example.org,${url},1700000000,python3`,
+  `example.org,${url},tools,2024-03-02T18:00:00Z`,
+  `example.org,${url},tools,https://example.org/a%201.png`,
+  `name,url,folder,tag\nexample.org,${url},tools,python3`,
+])('does not take the table %j for logins', async (text) => {
+  expect((await readFiles({ 'a.csv': text })).all('resource')).toMatchObject([{ url }])
+})
 
 it('holds back a link with a token, and reads people with a last visit', async () => {
   expect(
