@@ -27,8 +27,8 @@ const flags = {
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
 const zeroCounts = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
 
-/** The file and line that made the import fail, if the failure has one. */
-let refusedAt: Problem | undefined
+/** The files and lines that made the import fail, if the failure has any. */
+let refusedAt: Problem[] | undefined
 
 await runCommand(async (lifecycle) => {
   const { values, positionals } = readArguments()
@@ -69,7 +69,7 @@ await runCommand(async (lifecycle) => {
       await print(
         JSON.stringify({
           found: zeroCounts,
-          problems: [refusedAt ?? { file: basename(path), line: null, message: error.message }],
+          problems: refusedAt ?? [{ file: basename(path), line: null, message: error.message }],
         }),
       )
     throw error
@@ -159,8 +159,8 @@ function progressPrinter(): (progress: Progress) => void {
 
 function valueOrThrow<T>(result: Result<T>): T {
   if (result.ok) return result.value
-  const { code, message, fields = {}, problem }: LocatedFailure = result.failure
-  refusedAt = problem
+  const { code, message, fields = {}, problems }: LocatedFailure = result.failure
+  refusedAt = problems
   if (code === 'consent-needed')
     throw new Refusal(
       'Nothing was imported. Say where the list is from, with --source "Our sign-up form". ' +

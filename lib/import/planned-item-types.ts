@@ -20,9 +20,9 @@ export type Problem = Origin & {
   about?: string
   /**
    * `old-link` marks a link that the import option `replaceLinks` would change. `guests-only` marks the notice that
-   * only guests see an event's call details.
+   * only guests see an event's call details. `refused` marks a file of passwords or browsing history.
    */
-  code?: 'old-link' | 'guests-only'
+  code?: 'old-link' | 'guests-only' | 'refused'
 }
 
 export type Remark = Omit<Problem, keyof Origin>

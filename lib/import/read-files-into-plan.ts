@@ -7,7 +7,7 @@ import {
   readFilesIntoItems,
   type SiteContext,
 } from '#lib/import/content/read-files-into-items'
-import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
+import { catchUnreadableError, refuseImportOfFile, UnreadableError } from '#lib/import/files/unreadable-file-errors'
 import { decodeText } from '#lib/import/formats/decode-text'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect-file-format'
 import { isCsvOfLinks } from '#lib/import/formats/link-table'
@@ -19,7 +19,7 @@ import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
-import { type Progress, unsupportedFormatMessage } from './view.ts'
+import { maxListedRows, type Progress, unsupportedFormatMessage } from './view.ts'
 
 /** What the files contain: a list of people, a site's export, or items. It is built without the database. */
 export type Plan = Content & {
@@ -54,10 +54,11 @@ export function readFilesIntoPlan(
     }
     const content = await readFilesIntoItems(source, options, site, onProgress)
     const { items, problems, questions, pictures, leftOutFiles } = content
-    if (items.length === 0)
-      return refuseImportOfFile(
-        problems[0] ?? { file: source.name ?? '', line: null, message: t('We found nothing to import here.') },
-      )
+    if (items.length === 0) {
+      if (problems.length === 0) throw new UnreadableError(source.name ?? '', t('We found nothing to import here.'))
+      const reasons = problems.filter(({ code }, at) => at === 0 || code === 'refused').slice(0, maxListedRows)
+      return refuseImportOfFile(reasons.map(({ code: _code, ...reason }) => reason))
+    }
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }
     const skip = [...(options.skip ?? []), ...leftOutFiles]
     const isSkipped = makeSkipOptionMatcher(skip)

@@ -177,18 +177,20 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
     )
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]
   for (const { path: file, read } of wanted) {
-    const decoded = await decodeText(await read(), (message) => problems.push({ file, line: null, message }))
+    const warn = (message: string) => problems.push({ file, line: null, message })
+    const decoded = await decodeText(await read(), warn)
     const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : extractEmbeddedPictures(decoded, pictures))
     await yieldIfBusy()
-    const message =
-      text === null
-        ? t('This file has bytes that aren’t text. Save it in UTF-8.')
-        : text.trim()
-          ? passwordsOrHistoryRefusalOf(text)
-          : t('This file is empty.')
-    // Refused files come first among the remarks.
-    if (message) problems.splice(text?.trim() ? 0 : problems.length, 0, { file, line: null, message })
-    if (message || !text) continue
+    if (!text?.trim()) {
+      warn(text === null ? t('This file has bytes that aren’t text. Save it in UTF-8.') : t('This file is empty.'))
+      continue
+    }
+    const refusal = passwordsOrHistoryRefusalOf(text)
+    if (refusal) {
+      // Refused files come first among the remarks.
+      problems.unshift({ file, line: null, message: refusal, code: 'refused' })
+      continue
+    }
     texts.push({ file, text: stripVTControlCharacters(text) })
     if (textFile.test(file) || source.name === null)
       for (const order of detectDayMonthOrders(`${file} ${text.replace(/https?:\S+/g, '')}`)) orders.add(order)

@@ -2,12 +2,16 @@ import type { Problem } from '#lib/import/planned-item-types'
 import { formatFileAndLine } from '#lib/import/view'
 import { type Failure, fail, type Result } from '#lib/result'
 
-export type LocatedFailure = Failure & { problem?: Problem }
+export type LocatedFailure = Failure & { problems?: Problem[] }
 
-export function refuseImportOfFile(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
-  const message = problem.file ? `${formatFileAndLine(problem)}: ${problem.message}` : problem.message
-  const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
-  return { ok: false, failure: { ...failure, problem } }
+export function refuseImportOfFile(
+  reasons: Problem | Problem[],
+  code = 'unreadable-file',
+): { ok: false; failure: LocatedFailure } {
+  const problems = [reasons].flat()
+  const messages = problems.map((one) => (one.file ? `${formatFileAndLine(one)}: ${one.message}` : one.message))
+  const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, messages.join(' '))
+  return { ok: false, failure: { ...failure, problems } }
 }
 
 /** Aborts an import from nested code that can't return a `Result`, such as while unpacking a damaged archive. */

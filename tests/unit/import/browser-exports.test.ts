@@ -30,6 +30,14 @@ it.each([
   ])
 })
 
+it('names each refused file of an archive that has nothing else', async () => {
+  const files = {
+    'history.csv': `DateTime,NavigatedToUrl,PageTitle\n2024,${url},Bank`,
+    'logins.csv': `name,login_uri,login_password\nBank,${url},x`,
+  }
+  await expect(readFiles(files)).rejects.toThrow(/logins\.csv: .*saved passwords.*history\.csv: .*browsing history/)
+})
+
 it.each([bookmarks, { 'a.csv': `url,title\n${url},Cups` }, { 'a.json': JSON.stringify([{ url, title: 'Cups' }]) }])(
   'only suggests the links of %j, unless they are called public',
   async (files) => {
