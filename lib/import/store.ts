@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Tx } from '#lib/db/client'
+import { batchesOf } from './yield-to-event-loop.ts'
 
-const hashOf = (key: string) => createHash('sha256').update(key).digest('base64url')
+const hashOf = (key: string) => hash('sha256', key, 'base64url')
 
 /** Takes the lock that serializes imports, and disables webhooks for this transaction. */
 export async function beginImport(tx: Tx): Promise<void> {
@@ -9,12 +10,14 @@ export async function beginImport(tx: Tx): Promise<void> {
 }
 
 export async function findImportedKeys(tx: Tx, keys: readonly string[], onlyLegacy = false): Promise<Set<string>> {
-  const hashes = keys.map(hashOf)
-  const rows = await tx.$queryRaw<
-    { key: string }[]
-  >`SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${hashes}::text[]) AND NOT ("bySets" AND ${onlyLegacy})`
-  const known = new Set(rows.map(({ key }) => key))
-  return new Set(keys.filter((_, at) => known.has(hashes[at] ?? '')))
+  const known = new Set<string>()
+  for (const batch of batchesOf(keys)) {
+    const byHash = new Map(batch.map((key) => [hashOf(key), key]))
+    const rows = await tx.$queryRaw<{ key: string }[]>`
+      SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${[...byHash.keys()]}::text[]) AND NOT ("bySets" AND ${onlyLegacy})`
+    for (const { key } of rows) known.add(byHash.get(key) ?? '')
+  }
+  return known
 }
 
 export const hasLegacyImports = async (tx: Tx): Promise<boolean> =>
@@ -22,7 +25,8 @@ export const hasLegacyImports = async (tx: Tx): Promise<boolean> =>
 
 /** Records that these keys were imported. Keys that are already recorded are ignored. */
 export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {
-  await tx.$executeRaw`INSERT INTO "ImportedItem" ("key", "bySets") SELECT unnest(${keys.map(hashOf)}::text[]), true ON CONFLICT DO NOTHING`
+  for (const batch of batchesOf(keys))
+    await tx.$executeRaw`INSERT INTO "ImportedItem" ("key", "bySets") SELECT unnest(${batch.map(hashOf)}::text[]), true ON CONFLICT DO NOTHING`
 }
 
 /** The fields needed to match an imported event with an existing one. */

@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto'
+import { setImmediate as pause } from 'node:timers/promises'
 import type { Tx } from '#lib/db/client'
-import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { formerKeyRank } from '#lib/resources/mentions/rules'
 import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
@@ -55,15 +56,18 @@ export async function addManyResources(
   const freeSlug = await createResourceSlugAllocator(tx)
   const added = new Map<string, ResourceRef>()
   const rows: object[] = []
-  const answers = items.map((item, at) => {
+  const answers: (ResourceRef & { added: boolean })[] = []
+  for (const [at, item] of items.entries()) {
+    // Making slugs is slow, so let the server answer other requests in between.
+    if (at % 100 === 99) await pause()
     const { same = '', known = null } = found[at] ?? {}
     const before = known ?? added.get(same)
-    if (before) return { ...before, added: false }
-    const made = { id: newId(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
-    added.set(same, made)
-    rows.push({ ...item, ...made, url: item.url && withoutTrackingParameters(item.url) })
-    return { ...made, added: true }
-  })
+    const resource = before ?? { id: randomUUID(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
+    answers.push({ ...resource, added: !before })
+    if (before) continue
+    added.set(same, resource)
+    rows.push({ ...item, ...resource, url: item.url && withoutTrackingParameters(item.url) })
+  }
   await tx.$executeRaw`
     INSERT INTO "Resource" ("id", "slug", "title", "url", "kind", "author", "year", "line", "tags")
     SELECT "id", "slug", "title", "url", "kind", "author", "year", coalesce("line", ''), coalesce("tags", '{}')
@@ -75,10 +79,9 @@ export async function addManyResources(
 /** Returns a function that allocates unused resource slugs, adding a numeric suffix if the requested one is taken. */
 async function createResourceSlugAllocator(tx: Tx): Promise<(wanted: string) => string> {
   // "LibraryKey" also has the paths of merged resources, whose slugs must not be reused.
-  const keys = await tx.libraryKey.findMany({
-    where: { key: { startsWith: paths.resource('') } },
-    select: { key: true },
-  })
-  const taken = new Set(keys.map(({ key }) => key))
+  // They come as one value, since decoding thousands of rows blocks the event loop.
+  const [row] = await tx.$queryRaw<{ keys: string[] | null }[]>`
+    SELECT json_agg("key") AS "keys" FROM "LibraryKey" WHERE starts_with("key", ${paths.resource('')})`
+  const taken = new Set(row?.keys)
   return uniqueSlugMaker((slug) => taken.has(paths.resource(slug)))
 }

@@ -12,7 +12,7 @@ import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
 import { formatFileAndLine, type Progress } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { batchesOf, yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-library-pages'
 import { findExistingResources } from '#lib/resources/store-bulk-add'
@@ -28,8 +28,6 @@ import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 import { excludeInvalidSuggestions, toResourceInput, writeResources } from './write-library-resources.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
-
-const batchSize = 2000
 
 function newItemsOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
   return verdicts.filter(
@@ -90,9 +88,7 @@ export async function importItems(
   }
 
   // Write resources first, so that `[[links]]` in the texts can resolve to them.
-  const resources = newItemsOfKind(verdicts, 'resource')
-  for (let at = 0; at < resources.length; at += batchSize) {
-    const batch = resources.slice(at, at + batchSize)
+  for (const batch of batchesOf(newItemsOfKind(verdicts, 'resource'))) {
     await writeResources(tx, batch)
     await advance(batch.length)
   }
@@ -188,9 +184,7 @@ async function markAlreadyExistingItems(
     const { type, title, day = '' } = verdict.item
     if (pages.has(`${type}:${title}:${day}`)) verdict.outcome = 'known'
   }
-  const resources = newItemsOfKind(verdicts, 'resource')
-  for (let at = 0; at < resources.length; at += batchSize) {
-    const batch = resources.slice(at, at + batchSize)
+  for (const batch of batchesOf(newItemsOfKind(verdicts, 'resource'))) {
     const found = await findExistingResources(
       tx,
       batch.map(({ item }) => toResourceInput(item)),

@@ -171,3 +171,24 @@ it('adds many resources, each once, and changes none that exist', async () => {
   expect(await addMany(items)).toEqual(first.map((each) => ({ ...each, added: false })))
   expect(await titles({})).toEqual(['Raft', 'Raft', 'Raft'])
 })
+
+it('lets other requests run while it prepares many resources', async () => {
+  let [inThisTurn, most] = [0, 0]
+  const items = Array.from(
+    { length: 300 },
+    (_, at): NewResource => ({
+      title: `Book ${at}`,
+      url: null,
+      kind: 'book',
+      get line() {
+        most = Math.max(most, ++inThisTurn)
+        setImmediate(() => {
+          inThisTurn = 0
+        })
+        return ''
+      },
+    }),
+  )
+  await addMany(items)
+  expect(most).toBe(100)
+})
