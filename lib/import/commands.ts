@@ -17,10 +17,8 @@ import { type Plan, readFilesIntoPlan } from './read-files-into-plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport, hasLegacyImports } from './store.ts'
-import { formatFileAndLine, type Progress, type Report } from './view.ts'
+import { formatFileAndLine, type OnProgress, type Report } from './view.ts'
 import { runAbortablePreview } from './yield-to-event-loop.ts'
-
-type OnProgress = (progress: Progress) => void
 
 const timeout = 30 * 60_000
 const notAnOrganizer = () => organizersOnly(t('Only organizers can import.'))
@@ -103,7 +101,7 @@ async function applyImportPlan(
   options: Parameters<typeof importItems>[2],
   onProgress: OnProgress,
 ): Promise<Result<Comparison>> {
-  if (plan.exported) return importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress)
+  if (plan.exported) return ok(await importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress))
   if (!plan.people) return importItems(tx, plan, options, onProgress)
   const entries = await importPeople(tx, plan.people.entries, options, onProgress)
   return entries.ok ? ok({ entries: entries.value }) : entries

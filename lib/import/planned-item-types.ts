@@ -138,8 +138,8 @@ export type Item =
 
 export type ItemKind = Item['kind']
 
-/** A preview row for a record in a Quorum export. */
-export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
+/** A preview row for a record in a Quorum export. `detail` is a short description, such as a date or URL. */
+export type ExportRow = Planned<ItemKind> & { detail: string; hasNotes?: boolean }
 
 /** `name` is the imported folder's or archive's name, or null for a single file. `vaults` are its Obsidian vaults. */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }

@@ -1,4 +1,4 @@
-import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
+import { peopleWarningsOf } from '#lib/import/community/rules'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
 import {
@@ -12,10 +12,10 @@ import { decodeText } from '#lib/import/formats/decode-text'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect-file-format'
 import { isCsvOfLinks } from '#lib/import/formats/link-table'
 import { passwordsOrHistoryRefusalOf } from '#lib/import/formats/passwords-and-history'
-import { findExportRootFolder } from '#lib/import/formats/quorum-export'
+import { findExportRootFolder, readExport } from '#lib/import/formats/quorum-export'
 import type { PeopleList } from '#lib/import/people/people-from-table-or-text'
 import { readPeople } from '#lib/import/people/read-people-file'
-import { ok, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
@@ -29,6 +29,8 @@ export type Plan = Content & {
   verdicts: Verdict[]
 }
 
+const emptyPlanOf = (source: Source): Plan => ({ ...emptyContent(), source, people: null, verdicts: [] })
+
 /** Reads files into a plan of what to import. Refuses them if they contain nothing to import. */
 export function readFilesIntoPlan(
   source: Source,
@@ -36,13 +38,9 @@ export function readFilesIntoPlan(
   site: SiteContext,
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
-  const blank: Plan = { ...emptyContent(), source, people: null, verdicts: [] }
   return catchUnreadableError<Plan>(async () => {
     const root = findExportRootFolder(source.files.map(({ path }) => path))
-    if (root !== null) {
-      const read = await planImportOfExport(source, root, options)
-      return read.ok ? ok({ ...blank, ...read.value }) : read
-    }
+    if (root !== null) return planImportOfExport(source, root, options)
     if (source.files.some(({ path }) => officeMarkerFile.test(path)))
       return refuseImportOfFile({ file: source.name ?? '', line: null, message: unsupportedFormatMessage() })
     const [only] = source.files.length === 1 ? source.files : []
@@ -50,7 +48,7 @@ export function readFilesIntoPlan(
       const read = await readPeople(await only.read(), options)
       if (!read.ok) return read
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
-      return ok({ ...blank, people: read.value.people, problems })
+      return ok({ ...emptyPlanOf(source), people: read.value.people, problems })
     }
     const content = await readFilesIntoItems(source, options, site, onProgress)
     const { items, problems, questions, pictures, leftOutFiles } = content
@@ -59,7 +57,7 @@ export function readFilesIntoPlan(
       const reasons = problems.filter(({ code }, at) => at === 0 || code === 'refused').slice(0, maxListedRows)
       return refuseImportOfFile(reasons.map(({ code: _code, ...reason }) => reason))
     }
-    blank.source = { ...source, files: [...source.files, ...pictures.values()] }
+    const withPictures = { ...source, files: [...source.files, ...pictures.values()] }
     const skip = [...(options.skip ?? []), ...leftOutFiles]
     const isSkipped = makeSkipOptionMatcher(skip)
     const open = Map.groupBy(
@@ -67,8 +65,34 @@ export function readFilesIntoPlan(
       ({ name }) => name,
     )
     const verdicts = await decideItemsToImport(content, { ...options, skip }, site.now)
-    return ok({ ...blank, ...content, verdicts, questions: [...open.values()].flatMap(([first]) => first ?? []) })
+    return ok({
+      ...content,
+      source: withPictures,
+      people: null,
+      verdicts,
+      questions: [...open.values()].flatMap(([first]) => first ?? []),
+    })
   })
+}
+
+async function planImportOfExport(source: Source, root: string, options: ImportOptions): Promise<Result<Plan>> {
+  if (options.draft)
+    return fail('invalid', 'invalid', t('An export says itself what is published, so it can’t be imported as drafts.'))
+  const read = await readExport(source.files, root)
+  if (!read.ok) return read
+  const community = read.value
+  const isSkipped = makeSkipOptionMatcher(options.skip)
+  const verdicts = community.rows.map((item) => ({
+    item,
+    outcome: isSkipped(item) ? ('excluded' as const) : ('new' as const),
+    note: '',
+  }))
+  const file = root.slice(0, -1) || (source.name ?? '')
+  const beside = source.files.some(({ path }) => !path.startsWith(root))
+    ? [{ file, line: null, message: t('We read only this export. Import the files beside it on their own.') }]
+    : []
+  const exported = { community, verdicts, file, remarks: peopleWarningsOf(community.lists, 0, file) }
+  return ok({ ...emptyPlanOf(source), exported, problems: [...source.problems, ...beside] })
 }
 
 /** Matches the files that identify an archive as a LibreOffice or Apple document. */

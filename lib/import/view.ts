@@ -107,6 +107,7 @@ export type ReportText = NonNullable<ReportItem['texts']>[number]
 
 /** How many of the new people or items have been written; with `reading`, how many files have been read. */
 export type Progress = { done: number; total: number; reading?: true }
+export type OnProgress = (progress: Progress) => void
 
 /** The media type of a response that streams progress: one JSON value per line. */
 export const progressType = 'application/x-ndjson'

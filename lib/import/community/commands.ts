@@ -1,19 +1,22 @@
 import type { Tx } from '#lib/db/client'
 import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
+import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
 import { findDeletedOrChangedAddresses, readSkipReasons } from '#lib/import/people/store'
-import type { Problem } from '#lib/import/planned-item-types'
+import type { Problem, SourceFile } from '#lib/import/planned-item-types'
 import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
-import type { Progress } from '#lib/import/view'
+import type { OnProgress } from '#lib/import/view'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { upsertWikiLinkTargets } from '#lib/resources/mentions/store'
 import { findExistingResources } from '#lib/resources/store-bulk-add'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { countWords } from '#lib/resources/view-library-page'
-import { ok, type Result } from '#lib/result'
+import { convertPicture } from '#lib/site/pictures/queries'
+import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'
+import { createPicture, isPictureStored } from '#lib/site/pictures/store'
 import { readSiteTexts, saveLogo, saveSiteText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
-import { readLogoFile, writePictures } from './import-exported-pictures.ts'
+import { t } from '#lib/translation/t'
 import { renderExportedText, toRowBatches } from './render-exported-text.ts'
 import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import * as store from './store.ts'
@@ -22,19 +25,16 @@ import { writeEvents } from './write-events-and-boards.ts'
 
 // Not translated in this file: the names of SQL tables.
 
-type OnProgress = (progress: Progress) => void
-
 /**
  * Adds everything in an export that the site lacks; a dry run writes nothing. It inserts rows directly, so records keep
- * their ids and dates and no one is notified. Importing the same export again adds nothing. If this function returns a
- * failure, the caller must roll back the transaction.
+ * their ids and dates and no one is notified. Importing the same export again adds nothing.
  */
 export async function importCommunity(
   tx: Tx,
   { community: whole, verdicts: wanted, file }: ExportPlan,
   dryRun: boolean,
   onProgress: OnProgress,
-): Promise<Result<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }>> {
+): Promise<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }> {
   if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
   const retired = await findDeletedOrChangedEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
@@ -46,11 +46,10 @@ export async function importCommunity(
   const unwanted = new Set([...known, ...wanted.flatMap(({ item, outcome }) => (outcome === 'new' ? [] : item.key))])
   const isNew = (key: string) => !unwanted.has(key)
   const added = [...community.rows.map(({ key }) => key), community.peopleKey].filter(isNew)
-  if (dryRun || added.length === 0) return ok({ verdicts, problems })
-  const written = await insertCommunityRecords(tx, community, isNew, onProgress)
-  if (!written.ok) return written
+  if (dryRun || added.length === 0) return { verdicts, problems }
+  await insertCommunityRecords(tx, community, isNew, onProgress)
   await recordImportedKeys(tx, added)
-  return ok({ verdicts, problems })
+  return { verdicts, problems }
 }
 
 /**
@@ -68,7 +67,7 @@ async function insertCommunityRecords(
   community: CommunityPlan,
   isNew: (key: string) => boolean,
   onProgress: OnProgress,
-): Promise<Result<null>> {
+): Promise<void> {
   const lists = onlyNewRecords(community.lists, isNew)
   const total = community.pictures.length + lists.pages.length + lists.events.length + lists.notes.length
   let done = 0
@@ -76,14 +75,19 @@ async function insertCommunityRecords(
     done += count
     onProgress({ done, total })
   }
-  const pictures = await writePictures(tx, community.pictures, advance)
-  if (!pictures.ok) return pictures
+  // Pictures keep their exported ids, which texts refer to. Unused ones are cleaned up later.
+  for (const { id, width, height, ...files } of community.pictures) {
+    advance(1)
+    if (await isPictureStored(tx, id)) continue
+    const large = await readExportedPicture(files.large, 'image/webp')
+    const small = await readExportedPicture(files.small, 'image/webp')
+    await createPicture(tx, { width, height, large: large.bytes, small: small.bytes }, id)
+  }
   if (community.site && isNew(importKeyOf.site)) {
-    const logo = await readLogoFile(community.logo)
-    if (!logo.ok) return logo
+    const logo = community.logo && (await readExportedPicture(community.logo))
     const { logo: _file, ...settings } = community.site
     await store.replaceSiteSettings(tx, settings)
-    await saveLogo(tx, logo.value, new Date())
+    await saveLogo(tx, logo, new Date())
     // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)
       if (!community.lists.texts.some((text) => text.key === key))
@@ -99,7 +103,15 @@ async function insertCommunityRecords(
     ...lists.events.map(({ id, boundLinks }) => ({ source: `event:${id}` as const, boundLinks })),
     ...lists.notes.map(({ eventId, boundLinks }) => ({ source: `notes:${eventId}` as const, boundLinks })),
   ])
-  return ok(null)
+}
+
+/** Reads and validates an exported picture. It is not re-encoded, which would lose quality with each import. */
+async function readExportedPicture(file: SourceFile, only?: PictureType) {
+  const bytes = Uint8Array.from(await file.read())
+  const type = pictureTypeOf(bytes)
+  const opened = await convertPicture(bytes, 'picture', ({ upright }) => upright().resize(8).raw().toBuffer())
+  if (opened.ok && type && type === (only ?? type)) return { bytes, type }
+  throw new UnreadableError(file.path, t('This picture is damaged. Export the community again.'))
 }
 
 /**
@@ -165,54 +177,33 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
  * blocked on this site is not subscribed.
  */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
-  const skipReasons = await readSkipReasons(
-    tx,
-    lists.subscribers.map(({ email }) => email),
-    null,
-    false,
-  )
-  await store.insertRows(
-    tx,
-    'Subscription',
-    lists.subscribers.filter(({ email }) => !skipReasons.has(email)),
-  )
-  await store.insertRows(
-    tx,
-    'Person',
-    lists.people.map((person) => ({ id: newId(), ...person })),
-  )
-  await store.insertRows(
-    tx,
-    'OptOut',
-    lists['opt-outs'].map((one) => ({ ...one, emailHash: `\\x${one.emailHash}` })),
-  )
-  await store.insertRows(
-    tx,
-    'RetiredEmail',
-    lists['retired-emails'].map((one) => ({ ...one, hash: `\\x${one.hash}` })),
-  )
-  await store.insertRows(tx, 'SuppressedAddress', lists.bounces)
+  const emails = lists.subscribers.map(({ email }) => email)
+  const skipReasons = await readSkipReasons(tx, emails, null, false)
+  await store.insertRows(tx, {
+    Subscription: lists.subscribers.filter(({ email }) => !skipReasons.has(email)),
+    Person: lists.people.map((person) => ({ id: newId(), ...person })),
+    OptOut: lists['opt-outs'].map((one) => ({ ...one, emailHash: `\\x${one.emailHash}` })),
+    RetiredEmail: lists['retired-emails'].map((one) => ({ ...one, hash: `\\x${one.hash}` })),
+    SuppressedAddress: lists.bounces,
+  })
 }
 
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
   // Write tags first, since a tag keeps the spelling that it is first saved with.
   await fillInTagDefinitions(tx, lists.tags)
-  await store.insertRows(tx, 'DeclinedAddress', lists['declined-links'])
   const resources = withUniqueSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
-  await store.insertRows(
-    tx,
-    'Resource',
-    resources.map(({ formerKeys: _former, mergedKeys: _merged, ...resource }) => resource),
-  )
-  const former = resources.flatMap(({ id, formerKeys, mergedKeys }) => [
-    ...formerKeys.map((key) => ({ key, rank: formerKeyRank, resourceId: id })),
-    ...mergedKeys.map((key) => ({ key, rank: mergedKeyRank, resourceId: id })),
-  ])
-  await store.insertRows(tx, 'LibraryKey', former)
+  await store.insertRows(tx, {
+    DeclinedAddress: lists['declined-links'],
+    Resource: resources.map(({ formerKeys: _former, mergedKeys: _merged, ...resource }) => resource),
+    LibraryKey: resources.flatMap(({ id, formerKeys, mergedKeys }) => [
+      ...formerKeys.map((key) => ({ key, rank: formerKeyRank, resourceId: id })),
+      ...mergedKeys.map((key) => ({ key, rank: mergedKeyRank, resourceId: id })),
+    ]),
+  })
   const pages = withUniqueSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
   const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
     const { tree } = renderExportedText(page.markdown, 'page')
     return { ...page, tree, words: Math.round(countWords(tree)) }
   }
-  for await (const rows of toRowBatches(pages, rowOf, advance)) await store.insertRows(tx, 'Entry', rows)
+  for await (const rows of toRowBatches(pages, rowOf, advance)) await store.insertRows(tx, { Entry: rows })
 }

@@ -1,11 +1,11 @@
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import { dayInWords } from '#lib/export/community/view-static-pages'
-import type { ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
+import type { ExportRow, ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
 import { textLabels } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { type ExportRow, importKeyOf } from './view.ts'
+import { importKeyOf } from './view.ts'
 
 const statusWords = perLanguage(() => ({ draft: t('Draft'), cancelled: t('Canceled'), published: null }))
 
@@ -32,32 +32,17 @@ export function previewRowsOf(
       const made = rowOf(record)
       return made ? { ...made, ...originOf(name, at) } : []
     })
+  const settings = site && previewRow('text', importKeyOf.site, t('Name, logo, and settings'), site.name)
   return [
-    ...(site
-      ? [
-          {
-            ...previewRow('text', importKeyOf.site, t('Name, logo, and settings'), site.name),
-            ...originOf('site', 0),
-          },
-        ]
-      : []),
+    ...(settings ? [{ ...settings, ...originOf('site', 0) }] : []),
     ...rows('texts', (text) => previewRow('text', importKeyOf.text(text), textLabels()[text.key])),
     ...rows('series', (series) =>
       previewRow('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)
-      return {
-        ...previewRow(
-          'event',
-          importKeyOf.event({ id }),
-          title,
-          dayInWords(date),
-          hasNotes && t('With notes'),
-          statusWords()[status],
-        ),
-        hasNotes,
-      }
+      const details = [dayInWords(date), hasNotes && t('With notes'), statusWords()[status]]
+      return { ...previewRow('event', importKeyOf.event({ id }), title, ...details), hasNotes }
     }),
     ...rows('topics', (topic) =>
       ahead.has(topic.eventId) && topic.status === 'open'
@@ -149,19 +134,18 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
       const values = fields.split(' ').map((field) => record[field])
       return values.includes(null) ? null : values.join(' ')
     })
-  const last = (fields: string) => fields.split(' ').at(-1)
+  const last = (fields: string) => fields.split(' ').at(-1) ?? ''
   for (const [list, fields] of uniqueKeys) {
     const seen = new Set<string>()
     const at = valuesOf(list, fields).findIndex((value) => value !== null && seen.size === seen.add(value).size)
-    if (at >= 0)
-      return { list, at, cause: t('An earlier record has the same “{field}”.', { field: last(fields) ?? '' }) }
+    if (at >= 0) return { list, at, cause: t('An earlier record has the same “{field}”.', { field: last(fields) }) }
   }
   for (const [from, fields, to, by] of foreignKeys) {
     const known = new Set([null, ...valuesOf(to, by)])
     for (const list of from) {
       const at = valuesOf(list, fields).findIndex((value) => !known.has(value))
       if (at >= 0)
-        return { list, at, cause: t('Its “{field}” is not in {list}.json.', { field: last(fields) ?? '', list: to }) }
+        return { list, at, cause: t('Its “{field}” is not in {list}.json.', { field: last(fields), list: to }) }
     }
   }
   return null

@@ -1,20 +1,19 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Lists, SiteRecord } from '#lib/export/community/schema'
+import { batchesOf } from '#lib/import/yield-to-event-loop'
 
-/** Inserts rows whose fields are named like the columns. Skips rows that conflict with existing ones. */
-export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly object[]): Promise<void> {
-  const name = Prisma.raw(`"${table}"`)
-  const columns = Prisma.raw(
-    Object.keys(rows[0] ?? {})
-      .map((field) => `"${field}"`)
-      .join(', '),
-  )
-  for (let at = 0; at < rows.length; at += 500)
-    await tx.$executeRaw`
-      INSERT INTO ${name} (${columns})
-      SELECT ${columns} FROM jsonb_populate_recordset(NULL::${name}, ${JSON.stringify(rows.slice(at, at + 500))}::jsonb)
-      ON CONFLICT DO NOTHING`
+/** Inserts rows whose fields are named like the columns, table by table. Skips rows that conflict with existing ones. */
+export async function insertRows(tx: Tx, tables: Partial<Record<Prisma.ModelName, readonly object[]>>): Promise<void> {
+  for (const [table, rows] of Object.entries(tables)) {
+    const name = Prisma.raw(`"${table}"`)
+    const columns = Prisma.raw(`"${Object.keys(rows[0] ?? {}).join('", "')}"`)
+    for (const batch of batchesOf(rows, 500))
+      await tx.$executeRaw`
+        INSERT INTO ${name} (${columns})
+        SELECT ${columns} FROM jsonb_populate_recordset(NULL::${name}, ${JSON.stringify(batch)}::jsonb)
+        ON CONFLICT DO NOTHING`
+  }
 }
 
 /** Prevents these people from being deleted or changing their email address until commit. Other updates can proceed. */

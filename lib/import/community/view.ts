@@ -1,8 +1,5 @@
 import type { Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
-import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/planned-item-types'
-
-/** A row of an export's preview. `detail` is a short description, such as a date or URL. */
-export type ExportRow = ExportedItem & { detail: string }
+import type { ExportRow, Problem, SourceFile, Verdict } from '#lib/import/planned-item-types'
 
 /**
  * The plan for importing a Quorum export. `verdicts` say which preview rows the organizer selected. `remarks` are preliminary warnings

@@ -14,8 +14,7 @@ import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } fr
 
 /** Writes new series and events, with their notes, guests and boards. */
 export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
-  await insertRows(tx, 'Venue', lists.venues)
-  await insertRows(tx, 'Series', lists.series)
+  await insertRows(tx, { Venue: lists.venues, Series: lists.series })
   const [series, taken] = [await readSeriesIds(tx), await readSlugs(tx, 'Event', 'FormerSlug')]
   const boards = new Map(lists.boards.map((board) => [board.eventId, board]))
   const eventRow = ({ formerSlugs: _slugs, boundLinks: _links, ...event }: RecordOf<'events'>) => ({
@@ -26,27 +25,18 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...(event.status !== 'draft' && { skippedFrom: null }),
   })
   for await (const rows of toRowBatches(withUniqueSlugs(lists.events, taken), eventRow, advance))
-    await insertRows(tx, 'Event', rows)
+    await insertRows(tx, { Event: rows })
   const former = lists.events.flatMap(({ id, formerSlugs }) => formerSlugs.map((slug) => ({ slug, eventId: id })))
-  await insertRows(
-    tx,
-    'FormerSlug',
-    former.filter(({ slug }) => !taken.has(slug)),
-  )
+  await insertRows(tx, { FormerSlug: former.filter(({ slug }) => !taken.has(slug)) })
   const notesRow = ({ boundLinks: _links, ...notes }: RecordOf<'notes'>) => ({
     ...notes,
     ...renderExportedText(notes.markdown, 'event'),
   })
   for await (const rows of toRowBatches(lists.notes, notesRow, advance)) {
-    await insertRows(
-      tx,
-      'Notes',
-      rows.map(({ topics: _topics, ...notes }) => notes),
-    )
     const topics = rows.flatMap(({ eventId, topics }) =>
       topics.map((topic, position) => ({ ...topic, eventId, position })),
     )
-    await insertRows(tx, 'NotesTopic', topics)
+    await insertRows(tx, { Notes: rows.map(({ topics: _topics, ...notes }) => notes), NotesTopic: topics })
     for (const row of rows) await syncNotesTopics(tx, row.eventId, row)
   }
   const now = await readDatabaseTime(tx)
@@ -88,11 +78,13 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   // Mark reminders that are already due as sent, since the site that made the export was responsible for them.
   const reminded = (startsAt = now) =>
     Object.fromEntries(reminders.map((one) => [`${one}Reminder`, isReminderDue(one, startsAt, now) ? startsAt : null]))
-  await insertRows(tx, 'Rsvp', withIds(lists.rsvps.map((rsvp) => ({ ...rsvp, ...reminded(starts.get(rsvp.eventId)) }))))
-  await insertRows(tx, 'WalkIn', lists['walk-ins'])
-  await insertRows(tx, 'EventModerator', withIds(lists.moderators))
-  await insertRows(tx, 'EventRole', withIds(lists.roles))
-  await insertRows(tx, 'SeriesRegular', withIds(lists.regulars))
+  await insertRows(tx, {
+    Rsvp: withIds(lists.rsvps.map((rsvp) => ({ ...rsvp, ...reminded(starts.get(rsvp.eventId)) }))),
+    WalkIn: lists['walk-ins'],
+    EventModerator: withIds(lists.moderators),
+    EventRole: withIds(lists.roles),
+    SeriesRegular: withIds(lists.regulars),
+  })
   // Schedule the job that frees a seat when its waitlist offer expires. The job reschedules itself for later offers.
   const offers = lists.rsvps.flatMap(({ eventId, offeredUntil }) =>
     offeredUntil ? { eventId, runAt: new Date(offeredUntil) } : [],
@@ -103,17 +95,13 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
 
 /** Marks events as announced if their invitation was sent or is due, so that the import triggers no invitations. */
 async function markEventsAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date): Promise<void> {
-  const invited = Map.groupBy(
-    subscribers.flatMap(({ invitedTo }) => invitedTo),
-    (eventId) => eventId,
-  )
+  const invitations = subscribers.flatMap(({ invitedTo }) => invitedTo)
+  const invited = Map.groupBy(invitations, (eventId) => eventId)
   const due = new Set((await listUnannouncedEvents(tx)).filter((event) => event.due).map(({ id }) => id))
   const announced = events.filter(({ id }) => invited.has(id) || due.has(id))
-  await insertRows(
-    tx,
-    'Announcement',
-    announced.map(({ id }) => ({ eventId: id, mailed: invited.get(id)?.length ?? 0, finishedAt: now })),
-  )
+  await insertRows(tx, {
+    Announcement: announced.map(({ id }) => ({ eventId: id, mailed: invited.get(id)?.length ?? 0, finishedAt: now })),
+  })
 }
 
 /**
@@ -135,35 +123,25 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     return code
   }
   const used = [...new Set([...topics, ...lines].map(({ eventId }) => eventId))]
-  await insertRows(
-    tx,
-    'Board',
-    boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, came: _came, ...board }) => ({
+  const nameless = { name: '', joinedAt: now, removedAt: now }
+  const voted = topics.filter(({ votes }) => votes > 0)
+  await insertRows(tx, {
+    Board: boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, came: _came, ...board }) => ({
       id: eventId,
       joinCode: newUniqueJoinCode(),
       ...board,
     })),
-  )
-  const nameless = { name: '', joinedAt: now, removedAt: now }
-  await insertRows(tx, 'Participant', [
-    ...used.map((boardId) => ({ ...nameless, boardId, id: authorId, attended: false })),
-    ...boards.flatMap(({ eventId: boardId, came }) =>
-      Array.from({ length: came ?? 0 }, () => ({ ...nameless, boardId, id: newId(), attended: true })),
-    ),
-  ])
-  await insertRows(
-    tx,
-    'Topic',
+    Participant: [
+      ...used.map((boardId) => ({ ...nameless, boardId, id: authorId, attended: false })),
+      ...boards.flatMap(({ eventId: boardId, came }) =>
+        Array.from({ length: came ?? 0 }, () => ({ ...nameless, boardId, id: newId(), attended: true })),
+      ),
+    ],
     // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
-    topics.map(({ votes: _votes, takenBack, ...topic }) =>
+    Topic: topics.map(({ votes: _votes, takenBack, ...topic }) =>
       onBoard({ ...topic, takenBack: takenBack ?? (topic.title === deletedTopicTitle && topic.details === '') }),
     ),
-  )
-  const voted = topics.filter(({ votes }) => votes > 0)
-  await insertRows(
-    tx,
-    'Vote',
-    voted.map(({ eventId, id, votes }) => ({ boardId: eventId, topicId: id, participantId: authorId, votes })),
-  )
-  await insertRows(tx, 'Line', lines.map(onBoard))
+    Vote: voted.map(({ eventId, id, votes }) => ({ boardId: eventId, topicId: id, participantId: authorId, votes })),
+    Line: lines.map(onBoard),
+  })
 }

@@ -1,5 +1,5 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
-import type { ExportedItem, Item, PlannedEvent, Verdict } from '#lib/import/planned-item-types'
+import type { ExportRow, Item, Origin, PlannedEvent, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -12,9 +12,7 @@ import { assignUniqueTitles, resolveFileLinks } from './page-titles-and-links.ts
 import type { Content } from './read-files-into-items.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
-export function makeSkipOptionMatcher(
-  skip: readonly string[] = [],
-): (item: Pick<ExportedItem, 'file' | 'line'> & Partial<ExportedItem>) => boolean {
+export function makeSkipOptionMatcher(skip: readonly string[] = []): (item: Origin & Partial<ExportRow>) => boolean {
   const names = new Set(skip.map((name) => name.replace(/^\.\/|\/$/g, '')))
   if (names.size === 0) return () => false
   return ({ key, kind, file, line }) => {
