@@ -61,25 +61,23 @@ export async function importOpenedFiles(
   const zone = plan.questions.find(({ name }) => name === 'timeZone')
   if (zone && !options.dryRun && legacy?.questions.length === 0) {
     plan.questions = plan.questions.filter((question) => question !== zone)
-    plan.problems.push({
-      file: zone.file,
-      line: zone.line,
-      message: t('We took times without a zone for {timeZone}.', { timeZone: site.timeZone }),
-    })
+    const message = t('We took times without a zone for {timeZone}.', { timeZone: site.timeZone })
+    plan.problems.push({ file: zone.file, line: zone.line, message })
   }
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
+  const applyPlan = async (tx: Tx): Promise<Result<Comparison>> => {
+    if (plan.exported) return ok(await importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress))
+    if (plan.people) return importPeople(tx, plan.people.entries, options, onProgress)
+    return importItems(tx, plan, { ...options, siteZone: site.timeZone, legacyItems: legacy?.items ?? [] }, onProgress)
+  }
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
-    const compared = await applyImportPlan(
-      tx,
-      plan,
-      { ...options, siteZone: site.timeZone, legacyItems: legacy?.items ?? [] },
-      onProgress,
-    )
+    const compared = await applyPlan(tx)
     if (!compared.ok) return compared
     const report = reportOf(plan, compared.value)
-    if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
+    if (!options.dryRun && report.counts.new > 0)
+      await recordAuditEntry(tx, actor, auditEntryOf(plan, options, report.counts.new))
     return ok(report)
   }
   const result = await catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
@@ -95,30 +93,12 @@ function checkNoOpenImportQuestions({ questions }: Plan): Result<null> {
   return fail('invalid', 'answer-needed', Object.values(fields).flat().join(' '), { fields })
 }
 
-async function applyImportPlan(
-  tx: Tx,
-  plan: Plan,
-  options: Parameters<typeof importItems>[2],
-  onProgress: OnProgress,
-): Promise<Result<Comparison>> {
-  if (plan.exported) return ok(await importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress))
-  if (!plan.people) return importItems(tx, plan, options, onProgress)
-  const entries = await importPeople(tx, plan.people.entries, options, onProgress)
-  return entries.ok ? ok({ entries: entries.value }) : entries
-}
-
-function recordImport(
-  tx: Tx,
-  actor: Actor | null,
-  plan: Plan,
-  { eventId, consent }: ImportOptions,
-  count: number,
-): Promise<unknown> {
-  if (!plan.people) return recordAuditEntry(tx, actor, { act: 'files-imported', subject: 'site', detail: { count } })
-  return recordAuditEntry(tx, actor, {
+function auditEntryOf(plan: Plan, { eventId, consent }: ImportOptions, count: number) {
+  if (!plan.people) return { act: 'files-imported', subject: 'site', detail: { count } } as const
+  return {
     act: 'people-imported',
     subject: eventId ? 'event' : 'site',
     ...(eventId && { subjectId: eventId }),
     detail: { count, agreed: consent === 'agreed' },
-  })
+  } as const
 }

@@ -19,7 +19,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
-import { maxListedRows, type Progress, unsupportedFormatMessage } from './view.ts'
+import { maxListedRows, type OnProgress, unsupportedFormatMessage } from './view.ts'
 
 /** What the files contain: a list of people, a site's export, or items. It is built without the database. */
 export type Plan = Content & {
@@ -36,7 +36,7 @@ export function readFilesIntoPlan(
   source: Source,
   options: ImportOptions,
   site: SiteContext,
-  onProgress: (progress: Progress) => void = () => {},
+  onProgress: OnProgress = () => {},
 ): Promise<Result<Plan>> {
   return catchUnreadableError<Plan>(async () => {
     const root = findExportRootFolder(source.files.map(({ path }) => path))
@@ -60,17 +60,15 @@ export function readFilesIntoPlan(
     const withPictures = { ...source, files: [...source.files, ...pictures.values()] }
     const skip = [...(options.skip ?? []), ...leftOutFiles]
     const isSkipped = makeSkipOptionMatcher(skip)
-    const open = Map.groupBy(
-      questions.filter(({ file }) => !isSkipped({ file, line: null })),
-      ({ name }) => name,
-    )
+    const open = questions.filter(({ file }) => !isSkipped({ file, line: null }))
+    const firsts = [...Map.groupBy(open, ({ name }) => name).values()].flatMap(([first]) => first ?? [])
     const verdicts = await decideItemsToImport(content, { ...options, skip }, site.now)
     return ok({
       ...content,
       source: withPictures,
       people: null,
       verdicts,
-      questions: [...open.values()].flatMap(([first]) => first ?? []),
+      questions: firsts,
     })
   })
 }

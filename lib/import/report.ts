@@ -1,13 +1,17 @@
+import { unescape as decode } from 'node:querystring'
 import { describePattern } from '#lib/events/series/rules'
+import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
 import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/people/rules'
+import { escapeMarkdown } from '#lib/markdown/escape'
 import { entryKinds } from '#lib/resources/view-library-page'
+import { markdownKindOfSiteText } from '#lib/site/view'
+import { truncateText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { ExportRow, Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
 import { outcomes } from './planned-item-types.ts'
-import { createPreviewTextLister } from './preview-item-texts.ts'
 import type { Plan } from './read-files-into-plan.ts'
-import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
+import { itemKinds, maxListedRows, type Report, type ReportItem, type ReportText } from './view.ts'
 
 const maxProblems = 1000
 
@@ -29,6 +33,8 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     planned.filter(({ item, outcome }) => item.kind === kind && outcome === 'new').map(({ item }) => item)
   const groups = Map.groupBy(verdicts, ({ item, outcome }) => `${item.kind} ${outcome}`)
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
+  const countOf = (outcome: string) =>
+    itemKinds.reduce((sum, kind) => sum + group(kind, outcome).length, entriesWith(outcome).length)
   const file = plan.source.files[0]?.path ?? ''
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const all = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
@@ -71,12 +77,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     columns: plan.people?.columns ?? { email: 0, name: 0, lastName: 0, status: 0 },
     statusColumns: plan.people?.statusColumns ?? [],
     undecided: countPeopleWithUnmappedStatus(plan.people?.entries ?? []),
-    counts: Object.fromEntries(
-      outcomes.map((outcome) => [
-        outcome,
-        itemKinds.reduce((sum, kind) => sum + group(kind, outcome).length, entriesWith(outcome).length),
-      ]),
-    ) as Report['counts'],
+    counts: Object.fromEntries(outcomes.map((outcome) => [outcome, countOf(outcome)])) as Report['counts'],
     rows: outcomes
       .flatMap((outcome) => entriesWith(outcome).slice(0, maxListedRows))
       .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
@@ -99,7 +100,7 @@ function joinEqualRemarks(problems: readonly Problem[]): Report['problems'] {
 
 function reportItemOf(
   { item, outcome, note }: Verdict<Item | ExportRow>,
-  textsOf: ReturnType<typeof createPreviewTextLister>,
+  textsOf: (item: Item) => ReportText[],
 ): ReportItem {
   const { key, kind, title, file, line } = item
   const detail = 'detail' in item ? item.detail : previewDetailsOfItem(item).filter(Boolean).join(' · ')
@@ -140,5 +141,62 @@ function previewDetailsOfItem(item: Item): (string | false | undefined)[] {
       return [t('With its definition')]
     case 'topic':
       return [item.list, item.votes > 0 && t('{count, plural, one {# vote} other {# votes}}', { count: item.votes })]
+  }
+}
+
+/** The total characters of full texts that one report may hold. After that, texts are cut to `excerptLength`. */
+const maxCharacters = 2_000_000
+const excerptLength = 600
+
+/** Returns a function that lists an item's texts for the preview. All its calls share one report's character budget. */
+function createPreviewTextLister(): (item: Item) => ReportText[] {
+  let left = maxCharacters
+  return (item) =>
+    labeledTextsOfItem(item).flatMap(([label, written, kind = 'text']) => {
+      if (!written) return []
+      const markdown = written.replace(
+        picturePlaceholder,
+        (_, _alt, path: string) => `*${t('Picture')}: ${escapeMarkdown(decode(path))}*`,
+      )
+      left -= markdown.length
+      if (left >= 0 || markdown.length <= excerptLength) return { label, markdown, kind }
+      const excerpt = `${truncateText(markdown, excerptLength)}…`
+      return { label: t('{label} (the beginning)', { label }), markdown: excerpt, kind }
+    })
+}
+
+const asLines = (lines: readonly (string | undefined)[]) =>
+  lines.flatMap((line) => (line ? line.split('\n').map(escapeMarkdown) : [])).join('\n')
+const asLinks = (links: readonly { label: string; url: string | null }[]) =>
+  asLines(links.map(({ label, url }) => (url && url !== label ? `${label}: ${url}` : label)))
+
+function labeledTextsOfItem(item: Item): [label: string, markdown: string | undefined, kind?: ReportText['kind']][] {
+  switch (item.kind) {
+    case 'text': {
+      const { field, text } = item
+      const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
+      return [isSetting ? [t('Text'), asLines([text])] : [t('Text'), text, markdownKindOfSiteText(field)]]
+    }
+    case 'event':
+    case 'series':
+      return [
+        [t('Description'), item.summary],
+        [t('Links'), item.kind === 'event' ? asLinks(item.links) : ''],
+        [t('Notes'), item.kind === 'event' ? item.notes : ''],
+        [t('Only for guests'), asLines([item.joinUrl, item.joinDetails])],
+      ]
+    case 'entry':
+      return [
+        [t('Description'), asLines([item.description])],
+        [t('Text'), item.markdown, 'article'],
+        [t('Questions'), asLines(item.ideas)],
+        [t('Sources'), asLinks(item.sources)],
+      ]
+    case 'resource':
+      return [[t('Description'), asLines([item.description])]]
+    case 'tag':
+      return [[t('Definition'), asLines([item.definition])]]
+    case 'topic':
+      return [[t('Details'), item.details]]
   }
 }

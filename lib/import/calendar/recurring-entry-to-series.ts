@@ -68,34 +68,20 @@ export async function readRecurringEntry(
     changed.delete(id)
     changed.delete(moment.date)
     const isExcluded = excluded.has(id) || excluded.has(moment.date)
-    occurrences.push({
-      planned,
-      actual: change
-        ? makeEventBuilder(change, zones, reading)(change.start, planned.key)
-        : isExcluded
-          ? null
-          : planned,
-    })
+    const replacement = change && makeEventBuilder(change, zones, reading)(change.start, planned.key)
+    occurrences.push({ planned, actual: replacement ?? (isExcluded ? null : planned) })
   }
   const unmatchedChanges = [...changed.values()].map((change) =>
     makeEventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
   )
 
   const upcoming = occurrences.filter(({ planned }) => planned.date > today)
-  const series = seriesOf(
-    upcoming,
-    key,
-    goesOn ? (until?.slice(0, 10) ?? null) : (upcoming.at(-1)?.planned.date ?? null),
-  )
+  const lastDay = goesOn ? until?.slice(0, 10) : upcoming.at(-1)?.planned.date
+  const series = seriesOf(upcoming, key, lastDay ?? null)
   if (!series) {
-    if (goesOn)
-      reading.warn(
-        line,
-        t('A series can’t repeat like “{title}”, so we made events up to {date}.', {
-          title,
-          date: formatLongDate(horizon),
-        }),
-      )
+    const date = goesOn && formatLongDate(horizon)
+    if (date)
+      reading.warn(line, t('A series can’t repeat like “{title}”, so we made events up to {date}.', { title, date }))
     return [...occurrences.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
   const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesEventsAhead))
@@ -106,15 +92,8 @@ export async function readRecurringEntry(
 }
 
 function seriesOf(upcoming: readonly Occurrence[], key: string, until: string | null): PlannedSeries | null {
-  const {
-    kind: _kind,
-    links: _links,
-    date: from,
-    startTime,
-    endTime,
-    status,
-    ...same
-  } = upcoming[0]?.planned ?? ({} as PlannedEvent)
+  if (!upcoming[0]) return null
+  const { links: _links, date: from, startTime, endTime, status, ...same } = upcoming[0].planned
   const keepsTime = upcoming.every(({ planned }) => planned.startTime === startTime)
   const days = upcoming.map(({ planned }) => planned.date)
   const pattern = keepsTime && !status ? findSeriesPattern(days, until) : null

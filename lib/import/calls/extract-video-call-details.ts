@@ -14,6 +14,8 @@ import {
   removeCallDetails,
 } from './remove-call-details-from-text.ts'
 
+const mayBeCallUrl = (url: string) => ['call', 'room'].includes(classifyUrl(url))
+
 /** Removes video call details from the fields of one imported item, and collects them in `findings`. */
 class CallExtractor {
   readonly findings: CallFinding[] = []
@@ -71,31 +73,19 @@ export async function extractCallDetails(
 function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | null {
   const search = new CallExtractor({ secrets: setting.secrets, hasCall: false })
   if (item.kind === 'event' || item.kind === 'series') return moveVideoCallToGuestFields(item, search, setting)
-  if (
-    item.kind === 'resource' &&
-    item.url &&
-    (setting.secrets.has(item.url) || /call|room/.test(classifyUrl(item.url)))
-  ) {
+  if (item.kind === 'resource' && item.url && (setting.secrets.has(item.url) || mayBeCallUrl(item.url))) {
     item.status = 'draft'
     return { message: t('This may be the link to a call, so it goes to Suggestions.') }
   }
   const changes = publicFieldsWithoutCall(item, search)
-  const [first] = search.findings
-  if (!first) return null
+  if (search.findings.length === 0) return null
+  const quotes = quoteFoundCallDetails(search.findings)
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
     item.status = 'draft'
-    return {
-      message: t('It becomes a draft, since this may be the way into a call: {quotes}', {
-        quotes: quoteFoundCallDetails(search.findings),
-      }),
-    }
+    return { message: t('It becomes a draft, since this may be the way into a call: {quotes}', { quotes }) }
   }
   Object.assign(item, changes)
-  return {
-    message: t('We left out what looks like the way into a call: {quotes}', {
-      quotes: quoteFoundCallDetails(search.findings),
-    }),
-  }
+  return { message: t('We left out what looks like the way into a call: {quotes}', { quotes }) }
 }
 
 function publicFieldsWithoutCall(
@@ -132,11 +122,7 @@ function moveVideoCallToGuestFields(
   { secrets, now, mode }: CallContext,
 ): Remark | null {
   const { clues, findings } = search
-  const given = item.joinUrl && {
-    text: item.joinUrl,
-    url: item.joinUrl,
-    isSure: classifyUrl(item.joinUrl) === 'call',
-  }
+  const given = item.joinUrl && { text: item.joinUrl, url: item.joinUrl, isSure: classifyUrl(item.joinUrl) === 'call' }
   if (given) rememberCallSecrets(given, secrets)
   const isOnline = (item.mode ?? mode ?? 'in-person') !== 'in-person'
   clues.hasPlace = item.place !== undefined
@@ -149,19 +135,15 @@ function moveVideoCallToGuestFields(
   const lacksLink = (text = '') =>
     Boolean(isOnline && isInvitation && !given) &&
     !findings.some(({ url }) => url) &&
-    !text.match(/https?:[^\s<>)]+/g)?.some((url) => /call|room/.test(classifyUrl(url)))
-  const summary = search.text(item.summary, {
-    isInvitation: true,
-    lacksLink: lacksLink(item.summary),
-  })
+    !text.match(/https?:[^\s<>)]+/g)?.some(mayBeCallUrl)
+  const summary = search.text(item.summary, { isInvitation: true, lacksLink: lacksLink(item.summary) })
   if (item.kind === 'event')
     Object.assign(item, { links: search.links(item.links, { lacksLink: lacksLink() }), notes: notes || undefined })
   const all = given ? [given, ...findings] : findings
   if (all.length === 0) return null
 
   const urls = [...new Set(all.flatMap(({ url }) => url ?? []))]
-  const joinUrl =
-    item.joinUrl ?? urls.find((url) => /call|room/.test(classifyUrl(url))) ?? (urls.length === 1 ? urls[0] : undefined)
+  const joinUrl = item.joinUrl ?? urls.find(mayBeCallUrl) ?? (urls.length === 1 ? urls[0] : undefined)
   const where = place && (place === item.place || eventModeIn(place) !== 'online') ? place : undefined
   Object.assign(item, { title: title || t('Event without a title'), summary, place: where, joinUrl })
   if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')

@@ -215,10 +215,8 @@ function textWithoutCallDetails(lines: readonly Line[]): string {
   const kept: string[] = []
   for (const [at, { start, sentences }] of lines.entries()) {
     const open = sentences.filter(({ finding }) => !finding)
-    const [whole, rest] = [sentences, open].map((some) => some.map(({ written }) => written).join('')) as [
-      string,
-      string,
-    ]
+    const whole = sentences.map(({ written }) => written).join('')
+    const rest = open.map(({ written }) => written).join('')
     const isHeader = whole.startsWith('|') && /^\|[ :|-]+$/.test(lines[at + 1]?.sentences[0]?.written ?? '')
     if (open.length === sentences.length) kept.push(start + whole)
     else if (rest.trim()) kept.push(start + rest.trimEnd().replace(/\\?$/, whole.endsWith('\\') ? '\\' : ''))

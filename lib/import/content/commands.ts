@@ -2,30 +2,30 @@ import { importTopics } from '#lib/board/commands-import'
 import { localDateOf } from '#lib/dates'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { createMissingSeriesEvents } from '#lib/events/series/commands-create-events'
 import { patternOf } from '#lib/events/series/rules'
-import { lockSeriesAndEvents } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
-import type { Item, ItemKind, PlannedEntry, Problem, Verdict } from '#lib/import/planned-item-types'
+import type { Item, ItemKind, PlannedEntry, PlannedResource, Problem, Verdict } from '#lib/import/planned-item-types'
 import type { Plan } from '#lib/import/read-files-into-plan'
 import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
-import { formatFileAndLine, type Progress } from '#lib/import/view'
+import { formatFileAndLine, type OnProgress } from '#lib/import/view'
 import { batchesOf, yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-library-pages'
-import { findExistingResources } from '#lib/resources/store-bulk-add'
+import { guessResourceKind } from '#lib/resources/rules-guess-kind'
+import { urlBody } from '#lib/resources/schema'
+import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-bulk-add'
+import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { t } from '#lib/translation/t'
-import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './match-and-write-events.ts'
+import { type EventTargets, matchEventsWithSite, writeSeriesAndEvents } from './match-and-write-events.ts'
 import { fileKeysOf, findImportedUnderOtherKeys } from './recognize-imported-files.ts'
 import { makePictureSaver } from './save-pictures.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './site-texts.ts'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
-import { excludeInvalidSuggestions, toResourceInput, writeResources } from './write-library-resources.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 
@@ -52,7 +52,7 @@ export async function importItems(
   tx: Tx,
   plan: Plan,
   options: ImportOptions & { siteZone: string; legacyItems?: readonly Item[] },
-  onProgress: (progress: Progress) => void,
+  onProgress: OnProgress,
 ): Promise<Result<Comparison>> {
   const { dryRun, eventId = null } = options
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
@@ -63,10 +63,11 @@ export async function importItems(
     if (verdict.outcome === 'new' && known.has(verdict.item.key)) verdict.outcome = 'known'
   const eventTargets = await markAlreadyExistingItems(tx, verdicts, problems)
   const withdrawn = findObsoleteVideoCallWarnings(plan, eventTargets)
-  const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
+  const topics = newItemsOfKind(verdicts, 'topic')
+  const boards = topics.length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
   const [board] = boards
-  if (newItemsOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
-  const withoutBoard = board ? [] : newItemsOfKind(verdicts, 'topic')
+  if (topics.length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
+  const withoutBoard = board ? [] : topics
   for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard() })
   if (dryRun) {
     await skipExistingSiteTexts(tx, newItemsOfKind(verdicts, 'text'), options.replaceTexts ?? false)
@@ -94,19 +95,17 @@ export async function importItems(
   }
   for (const { item } of newItemsOfKind(verdicts, 'entry')) {
     await savePictures(item)
-    await writeLibraryPage(writing, item, options.siteZone)
+    await writeLibraryPage(writing, item, localDateOf(writing.now, options.siteZone))
     await advance(1)
   }
-  await fillInTagDefinitions(
-    tx,
-    newItemsOfKind(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
-      name: title,
-      definition,
-      source,
-      stage,
-    })),
-  )
-  await writeEvents(writing, verdicts, eventTargets, async (item) => {
+  const tags = newItemsOfKind(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
+    name: title,
+    definition,
+    source,
+    stage,
+  }))
+  await fillInTagDefinitions(tx, tags)
+  await writeSeriesAndEvents(writing, verdicts, eventTargets, async (item) => {
     await savePictures(item)
     await advance(1)
   })
@@ -124,12 +123,8 @@ export async function importItems(
   if (texts.length > 0) await writeSiteTexts(writing, texts)
   await store.recordImportedKeys(tx, keys)
   if (board) {
-    const topics = newItemsOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
-      title,
-      details,
-      interest: votes,
-    }))
-    const added = await importTopics(tx, board.id, topics)
+    const cards = topics.map(({ item: { title, details, votes } }) => ({ title, details, interest: votes }))
+    const added = await importTopics(tx, board.id, cards)
     if (!added.ok) return added
   }
   if (total > 0) onProgress({ done: total, total })
@@ -143,7 +138,7 @@ const noBoard = () => t('Topics need the board of an upcoming event. Create the 
  * imported, and not its call details.
  */
 function findObsoleteVideoCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
-  const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
+  const keys = new Set([...eventTargets].flatMap(([{ key }, { exists }]) => (exists ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))
   return new Set(
     problems.filter((problem) => origins.has(formatFileAndLine(problem)) && problem.code === 'guests-only'),
@@ -185,62 +180,43 @@ async function markAlreadyExistingItems(
     if (pages.has(`${type}:${title}:${day}`)) verdict.outcome = 'known'
   }
   for (const batch of batchesOf(newItemsOfKind(verdicts, 'resource'))) {
-    const found = await findExistingResources(
-      tx,
-      batch.map(({ item }) => toResourceInput(item)),
-    )
+    const resources = batch.map(({ item }) => toResourceInput(item))
+    const found = await findExistingResources(tx, resources)
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
-  excludeInvalidSuggestions(newItemsOfKind(verdicts, 'resource'))
+  // Exclude would-be library suggestions that have no valid URL, since a suggestion is identified by its URL.
+  const note = t('It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.')
+  for (const verdict of newItemsOfKind(verdicts, 'resource'))
+    if (verdict.item.status && !urlBody.safeParse(verdict.item).success)
+      Object.assign(verdict, { outcome: 'excluded', note })
   return matchEventsWithSite(tx, newItemsOfKind(verdicts, 'event'), problems)
 }
 
-async function writeLibraryPage(
-  { tx, now, draft }: WriteContext,
-  entry: PlannedEntry,
-  siteZone: string,
-): Promise<void> {
-  const {
-    type: kind,
-    title,
-    description,
-    author = null,
-    day = localDateOf(now, siteZone),
-    sources,
-    ideas,
-    tags,
-  } = entry
+async function writeLibraryPage({ tx, now, draft }: WriteContext, entry: PlannedEntry, today: string): Promise<void> {
+  const { type: kind, title, description, author = null, day = today, sources, ideas, tags } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = unwrapOrAbort(entry, renderArticle(entry.markdown))
   const dates = { publishedAt, day, placeholderDay: entry.day ? null : day }
   await upsertEntry(tx, { id: newId(), ...dates, kind, title, description, author, sources, ideas, tags, text })
 }
 
-async function writeEvents(
-  writing: WriteContext,
-  verdicts: readonly Verdict[],
-  eventTargets: EventTargets,
-  before: (item: Item) => Promise<void>,
-): Promise<void> {
-  const { tx, now } = writing
-  const leftOut = Map.groupBy(
-    verdicts.flatMap(({ item, outcome }) => (item.kind === 'event' && outcome !== 'new' && item.series) || []),
-    ({ key }) => key,
-  )
-  const seriesIds = new Map<string, string>()
-  for (const { item } of newItemsOfKind(verdicts, 'series'))
-    seriesIds.set(
-      item.key,
-      await writeSeries(
-        writing,
-        item,
-        (leftOut.get(item.key) ?? []).map(({ date }) => date).filter((date) => date >= item.from),
-      ),
-    )
-  await writeEventsAndNotes(writing, eventTargets, seriesIds, before)
-  // Create the series' upcoming events now. If the hourly series job created them, they would trigger webhooks.
-  for (const id of seriesIds.values()) {
-    const locked = await lockSeriesAndEvents(tx, id)
-    if (locked) await createMissingSeriesEvents(tx, locked.series, now)
-  }
+function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
+  const kind = type ?? guessResourceKind(url ?? '', title, description)
+  return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
+}
+
+/** Adds resources to the library. Those with a `status` become suggestions for organizers to review instead. */
+async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedResource>[]): Promise<void> {
+  const { open = [], waiting = [] } = Object.groupBy(verdicts, ({ item }) => (item.status ? 'waiting' : 'open'))
+  const rows = open.map(({ item }) => toResourceInput(item))
+  const saved = await addManyResources(tx, rows)
+  for (const [at, verdict] of open.entries())
+    if (!saved[at]?.added)
+      Object.assign(verdict, { outcome: 'repeated', note: t('Another link leads to the same page.') })
+  const suggestions = waiting.map(({ item }) => ({
+    ...toResourceInput(item),
+    folder: item.status === 'draft' ? null : (item.folder ?? item.file),
+  }))
+  if (waiting.length > 0) await addManySuggestions(tx, suggestions)
+  await deleteSuggestionsNowInLibrary(tx)
 }

@@ -1,12 +1,12 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
-import type { ExportRow, Item, Origin, PlannedEvent, Verdict } from '#lib/import/planned-item-types'
+import type { ExportRow, Item, Origin, PlannedEvent, PlannedResource, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
 import { fitToSiteLimits } from './fit-to-site-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
-import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
+import { mergeDuplicateEvent, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
 import { checkOldServiceLinks } from './old-service-links.ts'
 import { assignUniqueTitles, resolveFileLinks } from './page-titles-and-links.ts'
 import type { Content } from './read-files-into-items.ts'
@@ -41,11 +41,8 @@ export async function decideItemsToImport(
     const main = byFile.get(decisions.get(event.file)?.sameMeetingAs)
     if (main?.date === event.date) Object.assign(event, { key: main.key, title: main.title, keyTitle: main.keyTitle })
   }
-  await resolveFileLinks(
-    all,
-    (item) =>
-      isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
-  )
+  const isDraft = (item: Item) => options.draft || ('status' in item && item.status === 'draft')
+  await resolveFileLinks(all, (item) => isSkipped(item) || (item.kind !== 'text' && isDraft(item)))
   const firsts = new Map<string, Item>()
   // The first of several duplicates is kept, so sort the worse sources last: links that are only suggestions, and site
   // texts from a README, which often describes only its folder.
@@ -58,17 +55,16 @@ export async function decideItemsToImport(
       if (leftOut.has(item))
         return { item, outcome: 'excluded', note: t('It can’t be a draft, and its file isn’t for the public yet.') }
       const first = firsts.get(item.key)
-      if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
-        return {
-          item,
-          outcome: 'excluded',
-          note: t('We took this text from {file}.', { file: formatFileAndLine(first) }),
-        }
-      if (first) mergeDuplicate(first, item)
-      else firsts.set(item.key, item)
-      return first
-        ? { item, outcome: 'repeated', note: t('Same as {file}', { file: formatFileAndLine(first) }) }
-        : { item, outcome: 'new', note: '' }
+      if (!first) {
+        firsts.set(item.key, item)
+        return { item, outcome: 'new', note: '' }
+      }
+      const file = formatFileAndLine(first)
+      if (first.kind === 'text' && item.kind === 'text' && first.text !== item.text)
+        return { item, outcome: 'excluded', note: t('We took this text from {file}.', { file }) }
+      if (first.kind === 'resource' && item.kind === 'resource') mergeDuplicateResource(first, item)
+      if (first.kind === 'event' && item.kind === 'event') mergeDuplicateEvent(first, item)
+      return { item, outcome: 'repeated', note: t('Same as {file}', { file }) }
     })
   for (const problem of checkOldServiceLinks([...firsts.values()], options.replaceLinks ?? false, now))
     problems.push(problem)
@@ -88,31 +84,14 @@ export async function decideItemsToImport(
   }
   for (const verdict of verdicts.filter(({ outcome }) => outcome === 'new')) {
     await yieldIfBusy()
-    const { file, line, title } = verdict.item
-    const fitted = fitToSiteLimits(verdict.item, now)
-    if ('unfit' in fitted) {
-      Object.assign(verdict, { outcome: 'unusable', note: fitted.unfit })
-      const remark = t('We left out “{title}”.', { title: title.slice(0, 60).toWellFormed() })
-      problems.push({ file, line, message: `${remark} ${fitted.unfit}` })
-      continue
-    }
-    verdict.item = fitted.item
-    for (const change of fitted.changes) problems.push({ file, line, about: title, message: change })
+    fitToSiteLimits(verdict, now, problems)
   }
   return verdicts
 }
 
-function mergeDuplicate(first: Item, again: Item): void {
-  const both = (one = '', other = '') =>
-    one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()
-  if (first.kind === 'resource' && again.kind === 'resource' && (first.status || !again.status)) {
-    first.tags = [...new Set([...first.tags, ...again.tags])].slice(0, 20)
-    first.description ||= again.description
-    if (again.status === 'draft') first.status = 'draft'
-  }
-  if (first.kind === 'event' && again.kind === 'event') {
-    first.notes = both(first.notes, again.notes) || undefined
-    first.summary = both(first.summary, again.summary)
-    mergeDuplicateEventFields(first, again)
-  }
+function mergeDuplicateResource(first: PlannedResource, again: PlannedResource): void {
+  if (again.status && !first.status) return
+  first.tags = [...new Set([...first.tags, ...again.tags])].slice(0, 20)
+  first.description ||= again.description
+  if (again.status === 'draft') first.status = 'draft'
 }

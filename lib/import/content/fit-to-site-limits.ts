@@ -1,7 +1,7 @@
 import { isValidDateString, localDateOf } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-event-row'
 import { leadingSentences } from '#lib/import/leading-sentences'
-import type { EventDetails, Item, PlannedEvent } from '#lib/import/planned-item-types'
+import type { EventDetails, Item, PlannedEvent, Problem, Verdict } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
@@ -12,6 +12,7 @@ class UnusableItemError extends Error {}
 
 const anyText = prose(tField('The text'), Number.POSITIVE_INFINITY)
 const cleanText = (text: string) => (text ? anyText.parse(text.toWellFormed().replace(/[^\P{Cc}\n\t]/gu, ' ')) : '')
+const cleanLine = (text: string) => cleanText(text).replace(/\s+/g, ' ')
 
 const cutRemarks = (most: number) => ({
   title: t('We cut its title at {most, number} characters.', { most }),
@@ -38,18 +39,15 @@ class ItemFitter {
   }
 
   line(text: string, what: Field, most: number): string {
-    return this.truncate(cleanText(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
+    return this.truncate(cleanLine(text.slice(0, 10 * most)), what, most)
   }
 
   description(text: string): string {
-    const whole = cleanText(text.slice(0, 3000)).replace(/\s+/g, ' ')
+    const whole = cleanLine(text.slice(0, 3000))
     if (whole.length <= 300) return whole
     const start = leadingSentences(whole)
-    this.changes.push(
-      t('A description has room for 300 characters, so we left out “{rest}”', {
-        rest: whole.slice(start.length).trim(),
-      }),
-    )
+    const rest = whole.slice(start.length).trim()
+    this.changes.push(t('A description has room for 300 characters, so we left out “{rest}”', { rest }))
     return start
   }
 
@@ -80,20 +78,11 @@ class ItemFitter {
   }
 
   tags(written: readonly string[]): string[] {
-    const all = written
-      .map((tag) =>
-        cleanText(tag)
-          .replace(/[\s,]+/g, ' ')
-          .trim(),
-      )
-      .filter(hasVisibleText)
+    const all = written.map((tag) => cleanLine(tag.replaceAll(',', ' ')).trim()).filter(hasVisibleText)
     const different = [...Map.groupBy(all, (tag) => tag.toLowerCase()).values()].flatMap(([first]) => first ?? [])
     const tags = different.filter((tag) => tag.length <= tagLimits.length).slice(0, tagLimits.count)
-    const others = different.filter((tag) => !tags.includes(tag))
-    if (others[0])
-      this.changes.push(
-        t('The tag “{tag}” is too long or one too many, so we left it out.', { tag: others[0].slice(0, 60) }),
-      )
+    const tag = different.find((one) => !tags.includes(one))?.slice(0, 60)
+    if (tag) this.changes.push(t('The tag “{tag}” is too long or one too many, so we left it out.', { tag }))
     return tags
   }
 
@@ -146,34 +135,30 @@ class ItemFitter {
       case 'resource': {
         const url = item.url && this.url(item.url)
         if (item.url && !url) throw new UnusableItemError(this.changes.pop())
-        const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 120)]
-        const folder = item.status && cleanText((item.folder ?? item.file).slice(-200)).replace(/\s+/g, ' ')
         return {
           ...item,
-          title: this.title(item.title, 200),
           url,
-          folder,
-          description,
-          author,
+          description: this.description(item.description),
+          author: this.optional(item.author, 'author', 120),
+          folder: item.status && cleanLine((item.folder ?? item.file).slice(-200)),
+          title: this.title(item.title, 200),
           tags: this.tags(item.tags),
         }
       }
-      case 'entry': {
-        const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 80)]
-        const lists = { tags: this.tags(item.tags), ideas: item.ideas.map((idea) => this.line(idea, 'question', 140)) }
+      case 'entry':
         return {
           ...item,
-          ...lists,
+          description: this.description(item.description),
+          author: this.optional(item.author, 'author', 80),
+          tags: this.tags(item.tags),
+          ideas: item.ideas.map((idea) => this.line(idea, 'question', 140)),
           sources: item.sources.map(({ label, url }) => ({
             label: this.line(label, 'source', 200),
             url: (url && this.url(url)) ?? null,
           })),
           title: this.title(item.title, 120),
-          description,
-          author,
           markdown: this.markdown(item.markdown),
         }
-      }
       case 'tag': {
         const [title] = this.tags([item.title])
         if (!title) throw new UnusableItemError(this.changes.pop())
@@ -197,12 +182,17 @@ class ItemFitter {
   }
 }
 
-export function fitToSiteLimits(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
+/** Fits a verdict's item or marks it as unusable, and reports each change in `problems`. */
+export function fitToSiteLimits(verdict: Verdict, now: Date, problems: Problem[]): void {
+  const { file, line, title } = verdict.item
   const fitting = new ItemFitter()
   try {
-    return { item: fitting.item(item, now), changes: fitting.changes }
+    verdict.item = fitting.item(verdict.item, now)
+    for (const message of fitting.changes) problems.push({ file, line, about: title, message })
   } catch (error) {
-    if (error instanceof UnusableItemError) return { unfit: error.message }
-    throw error
+    if (!(error instanceof UnusableItemError)) throw error
+    Object.assign(verdict, { outcome: 'unusable', note: error.message })
+    const remark = t('We left out “{title}”.', { title: title.slice(0, 60).toWellFormed() })
+    problems.push({ file, line, message: `${remark} ${error.message}` })
   }
 }

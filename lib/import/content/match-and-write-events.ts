@@ -3,8 +3,9 @@ import type { Tx } from '#lib/db/client'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { calendarUidOf } from '#lib/events/queries-calendar'
 import { eventRowFromInput, mergeSettings } from '#lib/events/rules-event-row'
+import { createMissingSeriesEvents } from '#lib/events/series/commands-create-events'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
-import { createSeries, setSkippedDates } from '#lib/events/series/store'
+import { createSeries, lockSeriesAndEvents, setSkippedDates } from '#lib/events/series/store'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { countOpenNotesRequests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
@@ -35,13 +36,8 @@ export async function matchEventsWithSite(
   verdicts: readonly Verdict<PlannedEvent>[],
   problems: Problem[],
 ): Promise<EventTargets> {
-  const byDay = Map.groupBy(
-    await listEventsOnDates(
-      tx,
-      verdicts.map(({ item }) => item.date),
-    ),
-    ({ date }) => date,
-  )
+  const dates = verdicts.map(({ item }) => item.date)
+  const byDay = Map.groupBy(await listEventsOnDates(tx, dates), ({ date }) => date)
   const waiting = await countOpenNotesRequests(tx)
   const targets: EventTargets = new Map()
   const added: KnownEvent[] = []
@@ -87,17 +83,15 @@ async function keepConfidentialNotesAsDrafts(
   byDay: Map<string, KnownEvent[]>,
   problems: Problem[],
 ): Promise<void> {
-  const noted = [...targets].flatMap(([item, { id, exists: isThere }]) => {
-    const others = isThere ? [] : (byDay.get(item.date) ?? [])
+  const noted = [...targets].flatMap(([item, { id, exists }]) => {
+    const others = exists ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
   })
   const read = await readEventPrivacySettings(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
-    const checked = checkMayPublishNotes(
-      notes,
-      ids.flatMap((id) => events.get(id) ?? []),
-    )
+    const settings = ids.flatMap((id) => events.get(id) ?? [])
+    const checked = checkMayPublishNotes(notes, settings)
     if (checked.ok) continue
     item.notesHeld = true
     problems.push({ file: item.file, line: item.line, message: checked.failure.message })
@@ -129,22 +123,16 @@ function stripEventDetailsExceptNotes(event: PlannedEvent, title: string): strin
  * Creates an imported series, with automatic invitations off, and returns its id. `leftOut` are upcoming dates that
  * were not imported, for which the series must not create events either.
  */
-export async function writeSeries(
-  { tx, draft }: WriteContext,
-  series: PlannedSeries,
-  leftOut: readonly string[],
-): Promise<string> {
+async function writeSeries({ tx, draft }: WriteContext, series: PlannedSeries, leftOut: string[]): Promise<string> {
   const { title, summary, startTime, endTime, timeZone, from } = series
   const { mode = 'in-person', place = null, joinUrl = null, joinDetails } = series
   const { id } = await createSeries(tx, {
     ...{ id: newId(), title, summary, startTime, endTime, timeZone, mode, place, joinUrl, capacity: null },
-    ...{
-      rule: recurrenceRuleOf(series.pattern),
-      firstDate: from,
-      fromDate: from,
-      ahead: seriesEventsAhead,
-      inviteDays: null,
-    },
+    rule: recurrenceRuleOf(series.pattern),
+    firstDate: from,
+    fromDate: from,
+    ahead: seriesEventsAhead,
+    inviteDays: null,
     ...mergeSettings({ mode, joinDetails }),
     publishes: !draft && (mode === 'online' || place !== null),
   })
@@ -153,25 +141,34 @@ export async function writeSeries(
 }
 
 /**
- * Creates events and their notes, directly as drafts, published or canceled.
- * @param seriesIds - the ids of the new series, by their keys
+ * Creates series, events and their notes, directly as drafts, published or canceled.
  * @param before - runs before an event's texts are rendered
  */
-export async function writeEventsAndNotes(
+export async function writeSeriesAndEvents(
   writing: WriteContext,
+  verdicts: readonly Verdict[],
   targets: EventTargets,
-  seriesIds: ReadonlyMap<string, string>,
   before: (event: PlannedEvent) => Promise<void>,
 ): Promise<void> {
-  if (targets.size === 0) return
-  const { tx } = writing
+  const { tx, now } = writing
+  const leftOut = Map.groupBy(
+    verdicts.flatMap(({ item, outcome }) => (item.kind === 'event' && outcome !== 'new' && item.series) || []),
+    ({ key }) => key,
+  )
+  const seriesIds = new Map<string, string>()
+  for (const { item, outcome } of verdicts) {
+    if (item.kind !== 'series' || outcome !== 'new') continue
+    const dates = (leftOut.get(item.key) ?? []).map(({ date }) => date).filter((date) => date >= item.from)
+    seriesIds.set(item.key, await writeSeries(writing, item, dates))
+  }
+  if (targets.size === 0 && seriesIds.size === 0) return
   const slugOf = await createSlugGenerator(tx)
   await writeInBatches([...targets], {
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
-    async prepare([planned, { id, exists: isThere }]) {
+    async prepare([planned, { id, exists }]) {
       await before(planned)
       const { event, notes } = eventAndNotesRowsOf(writing, planned, id, seriesIds.get(planned.series?.key ?? ''))
-      return { events: isThere ? [] : [{ ...event, slug: slugOf(event) }], notes }
+      return { events: exists ? [] : [{ ...event, slug: slugOf(event) }], notes }
     },
     async write(batch) {
       const [events, notes] = [batch.flatMap((rows) => rows.events), batch.flatMap((rows) => rows.notes ?? [])]
@@ -179,6 +176,11 @@ export async function writeEventsAndNotes(
       await upsertManyNotes(tx, notes)
     },
   })
+  // Create the series' upcoming events now. If the hourly series job created them, they would trigger webhooks.
+  for (const id of seriesIds.values()) {
+    const locked = await lockSeriesAndEvents(tx, id)
+    if (locked) await createMissingSeriesEvents(tx, locked.series, now)
+  }
 }
 
 function eventAndNotesRowsOf(

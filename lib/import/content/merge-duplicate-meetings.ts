@@ -37,16 +37,17 @@ export function unifyKeysOfSameMeetings(events: readonly PlannedEvent[]): void {
   }
 }
 
-/** Merges a duplicate's title, time, place, status and links into `first`. The caller merges description and notes. */
-export function mergeDuplicateEventFields(first: PlannedEvent, again: PlannedEvent): void {
-  if (!comparableTitleOf(first) || (comparableTitleOf(again) && again.title.length < first.title.length))
-    Object.assign(first, {
-      title: again.title,
-      keyTitle: again.keyTitle,
-      hasPlaceholderTitle: again.hasPlaceholderTitle,
-    })
-  if (!first.startTime && again.startTime)
-    Object.assign(first, { startTime: again.startTime, endTime: again.endTime, timeZone: again.timeZone })
+const joinTexts = (one = '', other = '') =>
+  one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()
+
+/** Merges a duplicate's title, time, texts, place, status and links into `first`. */
+export function mergeDuplicateEvent(first: PlannedEvent, again: PlannedEvent): void {
+  const { title, keyTitle, hasPlaceholderTitle, startTime, endTime, timeZone } = again
+  if (!comparableTitleOf(first) || (comparableTitleOf(again) && title.length < first.title.length))
+    Object.assign(first, { title, keyTitle, hasPlaceholderTitle })
+  if (!first.startTime && startTime) Object.assign(first, { startTime, endTime, timeZone })
+  first.notes = joinTexts(first.notes, again.notes) || undefined
+  first.summary = joinTexts(first.summary, again.summary)
   first.place ??= again.place
   first.mode ??= again.mode
   first.joinUrl ??= again.joinUrl

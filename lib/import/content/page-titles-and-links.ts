@@ -14,22 +14,14 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
     (page: PlannedEntry) => page.day ?? '',
     (page: PlannedEntry) => page.file,
   ]
-  for (const same of Map.groupBy(pages, ({ title, keyTitle = title }) => keyTitle.toLowerCase()).values()) {
+  for (const [name, same] of Map.groupBy(pages, ({ title, keyTitle = title }) => keyTitle.toLowerCase())) {
     const copies = Map.groupBy(same, ({ markdown }) => markdown)
     const different = [...copies.values()].flatMap(([first]) => first ?? [])
     const suffixOf =
-      different.length > 1
-        ? suffixChoices.find((one) => new Set(different.map(one)).size === different.length)
-        : undefined
+      copies.size > 1 ? suffixChoices.find((one) => new Set(different.map(one)).size === copies.size) : null
     for (const page of same) {
       const suffix = suffixOf?.(copies.get(page.markdown)?.[0] ?? page) ?? ''
-      page.key = [
-        'entry',
-        page.type,
-        (page.keyTitle ?? page.title).toLowerCase(),
-        page.day ?? '',
-        suffixOf === suffixChoices[0] ? '' : suffix,
-      ].join(':')
+      page.key = ['entry', page.type, name, page.day ?? '', suffixOf === suffixChoices[0] ? '' : suffix].join(':')
       if (suffix) page.title = `${truncateText(page.title, 80)} (${suffix.slice(-35)})`
     }
   }

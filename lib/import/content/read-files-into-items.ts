@@ -30,9 +30,8 @@ import {
   itemKinds,
   limits,
   maxBytes,
-  type Progress,
+  type OnProgress,
   type Report,
-  type SetRow,
   tooManyBytes,
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -41,14 +40,10 @@ import { t } from '#lib/translation/t'
 export type SiteContext = { now: Date; timeZone: string }
 
 /** The result of reading all files. `pictures` are those that were embedded in the texts. */
-export type Content = {
+export type Content = Pick<Report, 'files' | 'sets' | 'rooms' | 'unconfirmedLinkCount'> & {
   items: Item[]
   problems: Problem[]
   questions: Question[]
-  files: Report['files']
-  sets: SetRow[]
-  rooms: Report['rooms']
-  unconfirmedLinkCount: number
   decisions: Map<string, FileDecision>
   /** The files that are left out with their set, or by default. */
   leftOutFiles: Set<string>
@@ -74,7 +69,7 @@ export async function readFilesIntoItems(
   source: Source,
   options: ImportOptions,
   site: SiteContext,
-  onProgress: (progress: Progress) => void,
+  onProgress: OnProgress,
   useLegacyRules = false,
 ): Promise<Content> {
   const content = { ...emptyContent(), problems: [...source.problems] }
@@ -167,14 +162,11 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
     if (message) problems.push({ file, line: null, message })
     return message === null
   })
-  if (wanted.reduce((sum, { size }) => sum + size, 0) > limits.textBytes)
-    throw new UnreadableError(
-      source.name ?? '',
-      t('This has more than {size} of text. Split it, and import each part.', {
-        size: formatMegabytes(limits.textBytes),
-      }),
-      'import-too-large',
-    )
+  if (wanted.reduce((sum, { size }) => sum + size, 0) > limits.textBytes) {
+    const size = formatMegabytes(limits.textBytes)
+    const message = t('This has more than {size} of text. Split it, and import each part.', { size })
+    throw new UnreadableError(source.name ?? '', message, 'import-too-large')
+  }
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]
   for (const { path: file, read } of wanted) {
     const warn = (message: string) => problems.push({ file, line: null, message })

@@ -34,14 +34,8 @@ export async function skipExistingSiteTexts(
  */
 export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
-  const {
-    stage: _stage,
-    logoVersion: _logo,
-    mailLogo: _mailLogo,
-    revision: _revision,
-    board,
-    ...row
-  } = (await readSite(tx)) ?? defaultSite
+  const site = (await readSite(tx)) ?? defaultSite
+  const { stage: _stage, logoVersion: _logo, mailLogo: _mailLogo, revision: _revision, board, ...row } = site
   for (const item of items) {
     const { field, text } = item
     if (field === 'topics') row.topics = text.split('\n')

@@ -3,7 +3,7 @@ import { checkEventAcceptsRsvps, checkRsvpDeadline, noSuchEvent } from '#lib/eve
 import { decideSeatStatus, freeSeats, seatPoolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
-import type { Progress } from '#lib/import/view'
+import type { OnProgress } from '#lib/import/view'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -17,8 +17,8 @@ export async function importPeople(
   tx: Tx,
   listed: readonly PersonEntry[],
   options: ImportOptions,
-  onProgress: (progress: Progress) => void,
-): Promise<Result<PersonEntry[]>> {
+  onProgress: OnProgress,
+): Promise<Result<{ entries: PersonEntry[] }>> {
   const { eventId = null, consent, dryRun } = options
   const emails = listed.filter(isNew).map(({ email }) => email)
   if (!dryRun) await store.lockPeople(tx, emails)
@@ -36,7 +36,7 @@ export async function importPeople(
     await writePeopleBatch(tx, batch, options, mode)
     onProgress({ done: at + batch.length, total: added.length })
   }
-  return ok(entries)
+  return ok({ entries })
 }
 
 /** Where the people are imported to. `free` is the number of seats left, if they become guests of an upcoming event. */
