@@ -1,14 +1,14 @@
 import { type ReactNode, useId } from 'react'
 import { Checkbox, Select } from '#components/ui/field.tsx'
+import type { Meaning } from '#lib/import/planned-item-types'
 import {
   anyDate,
   anyOther,
   type Decision,
-  type Meaning,
+  formatPeopleCount,
   type StatusColumn,
   type StatusValue,
-} from '#lib/import/people/view-status-meanings'
-import { formatPeopleCount } from '#lib/import/view'
+} from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 

@@ -204,3 +204,7 @@ export type Verdict<T = Item> = {
 /** The possible outcomes of a row or item. Only `new` ones are imported. */
 export const outcomes = ['new', 'known', 'repeated', 'excluded', 'unusable'] as const
 export type Outcome = (typeof outcomes)[number]
+
+/** What a status value can mean. `unconfirmed` people are imported only if the import asks them to confirm. */
+export const meanings = ['no', 'unconfirmed', 'to-approve', 'waitlist', 'yes'] as const
+export type Meaning = (typeof meanings)[number]

@@ -1,6 +1,5 @@
 import { z } from 'zod'
-import { meanings } from '#lib/import/people/view-status-meanings'
-import { facts, outcomes, textKinds } from './planned-item-types.ts'
+import { facts, meanings, outcomes, textKinds } from './planned-item-types.ts'
 
 const count = z.int().min(0)
 const text = z.string()

@@ -1,66 +1,44 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { seatModes } from '#lib/events/schema'
-import { longestValue, meanings } from '#lib/import/people/view-status-meanings'
 import { personName } from '#lib/people/schema'
 import { emailAddress, id, label, optional, prose } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
-import { facts, textKinds } from './planned-item-types.ts'
+import { facts, meanings, textKinds } from './planned-item-types.ts'
+import { longestValue } from './view.ts'
 
-const column = z
-  .int({ error: tLater('Use the number of a column.') })
-  .min(0)
-  .max(16_384)
-  .optional()
+const columnNumber = z.int({ error: tLater('Use the number of a column.') }).max(16_384)
+const column = columnNumber.min(0).optional()
+const path = z.string().max(1000)
+
+const decision = z.object({
+  column: columnNumber.min(1, { error: tLater('Columns count from 1.') }),
+  value: z.string().max(longestValue).optional(),
+  means: z.enum(meanings, { error: tLater('A value means one of: {choices}.', { choices: meanings.join(', ') }) }),
+})
+const kindChoice = z.object({
+  path,
+  kind: z.enum(textKinds, { error: tLater('Read a text as one of: {choices}.', { choices: textKinds.join(', ') }) }),
+})
+const sourceChoice = z.object({
+  path: path.default(''),
+  fact: z.enum(facts, { error: tLater('Choose the source of one of: {choices}.', { choices: facts.join(', ') }) }),
+  source: z.string().toLowerCase().max(400),
+})
 
 /** How to import files. docs/import.md explains each option. */
 export const importOptions = z.object({
   eventId: id.optional(),
   mode: z.enum(seatModes, { error: tLater('Choose in-person or online.') }).optional(),
   columns: z.object({ email: column, name: column, lastName: column, status: column }).optional(),
-  meanings: z
-    .array(
-      z.object({
-        column: z
-          .int({ error: tLater('Use the number of a column.') })
-          .min(1, { error: tLater('Columns count from 1.') })
-          .max(16_384),
-        value: z.string().max(longestValue).optional(),
-        means: z.enum(meanings, {
-          error: tLater('A value means one of: {choices}.', { choices: meanings.join(', ') }),
-        }),
-      }),
-    )
-    .max(1000)
-    .optional(),
+  meanings: z.array(decision).max(1000).optional(),
   consent: z.enum(['agreed', 'ask']).optional(),
   source: optional(label(tField('The source'), 100)),
   message: optional(prose(tField('The message'), 1000)),
   draft: z.boolean().optional(),
   skip: z.array(z.string().max(3000)).max(10_000).optional(),
-  as: z
-    .array(
-      z.object({
-        path: z.string().max(1000),
-        kind: z.enum(textKinds, {
-          error: tLater('Read a text as one of: {choices}.', { choices: textKinds.join(', ') }),
-        }),
-      }),
-    )
-    .max(1000)
-    .optional(),
-  from: z
-    .array(
-      z.object({
-        path: z.string().max(1000).default(''),
-        fact: z.enum(facts, {
-          error: tLater('Choose the source of one of: {choices}.', { choices: facts.join(', ') }),
-        }),
-        source: z.string().toLowerCase().max(400),
-      }),
-    )
-    .max(1000)
-    .optional(),
+  as: z.array(kindChoice).max(1000).optional(),
+  from: z.array(sourceChoice).max(1000).optional(),
   publicLinks: z.boolean().optional(),
   publicUrls: z.array(z.string().max(3000)).max(1000).optional(),
   dates: z.enum(['day-first', 'month-first'], { error: tLater('Choose day-first or month-first.') }).optional(),

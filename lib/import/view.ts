@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { formatNumber, joinWithAnd } from '#lib/wording'
-import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
+import type { ItemKind, Meaning, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
 
 export const maxRows = 50_000
@@ -72,8 +72,7 @@ export const textLabels = perLanguage(
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const
 export type ColumnKind = (typeof columnKinds)[number]
 
-/** Maps each field, such as `email`, to the number of its column, counted from 1; 0 if no column holds it. */
-export type Columns = Record<ColumnKind, number>
+export type Columns = Report['columns']
 export type ColumnChoice = { [K in ColumnKind]?: number | undefined }
 
 export const columnLabels = perLanguage(
@@ -84,6 +83,18 @@ export const columnLabels = perLanguage(
     status: t('Status'),
   }),
 )
+
+/** The meaning that an organizer gave to a value. Without `value`, it applies to all unknown values of the column. */
+export type Decision = { column: number; value?: string | undefined; means: Meaning }
+
+/** Placeholder values in the preview: for all dates in a column, and for the rest of a column with many values. */
+export const [anyDate, anyOther] = ['(date)', '(other)']
+
+export const longestValue = 200
+
+/** A column that may mark who opted out or isn't coming. */
+export type StatusColumn = Report['statusColumns'][number]
+export type StatusValue = StatusColumn['values'][number]
 
 export const outcomeLabels = perLanguage(
   (): Record<Outcome, string> => ({

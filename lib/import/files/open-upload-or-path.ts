@@ -43,13 +43,8 @@ export function openPath(path: string): Promise<Result<Source>> {
 }
 
 const throwUnreadable = (file: string) => (error: NodeJS.ErrnoException) => {
-  const isMissing = error.code === 'ENOENT'
-  throw new UnreadableError(
-    file,
-    isMissing
-      ? t('There is no file or folder by this name.')
-      : t('We can’t open this ({code}).', { code: error.code ?? '' }),
-  )
+  if (error.code === 'ENOENT') throw new UnreadableError(file, t('There is no file or folder by this name.'))
+  throw new UnreadableError(file, t('We can’t open this ({code}).', { code: error.code ?? '' }))
 }
 
 async function readFirstBytes(path: string): Promise<Buffer> {
@@ -58,9 +53,8 @@ async function readFirstBytes(path: string): Promise<Buffer> {
 }
 
 async function listFolder(root: string, folder: string, listing: FileListing): Promise<void> {
-  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(
-    throwUnreadable(folder || root),
-  )) {
+  const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(throwUnreadable(folder || root))
+  for (const entry of entries) {
     const path = folder + entry.name
     const full = join(root, path)
     if (!listing.shouldImport(path)) continue

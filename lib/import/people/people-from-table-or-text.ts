@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, parseEmailAddressList } from '#lib/import/formats/email-addresses'
 import { type Row, tooManyRowsError, unreadableFileError } from '#lib/import/formats/rules-table-rows'
 import type { ImportOptions } from '#lib/import/schema'
-import { type Columns, columnKinds, maxRows } from '#lib/import/view'
+import { type Columns, columnKinds, maxRows, type StatusColumn } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
@@ -17,7 +17,6 @@ import {
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
-import type { StatusColumn } from './view-status-meanings.ts'
 
 /** The people in a file, before they are compared with the site. */
 export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: PersonEntry[] }

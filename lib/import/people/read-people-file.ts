@@ -15,9 +15,10 @@ type PeopleFile = { people: PeopleList; warnings: string[] }
 /** Reads a list of people. The format is detected from the content, since file names often mislead. */
 export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<PeopleFile>> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
-  const read = await (isZip ? readPeopleWorkbook : readPeopleText)(bytes, options)
+  const warnings: string[] = []
+  const read = await (isZip ? readPeopleWorkbook : readPeopleText)(bytes, options, warnings)
   if (!read.ok) return read
-  const { people, warnings } = read.value
+  const people = read.value
   const { entries } = people
   const undecided = undecidedStatusWarning(entries, people.statusColumns)
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
@@ -27,44 +28,40 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   return fail('invalid', 'no-addresses', `${t('We found no email addresses.')} ${advice}`)
 }
 
-async function readPeopleWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
+async function readPeopleWorkbook(
+  bytes: Buffer,
+  options: ListOptions,
+  warnings: string[],
+): Promise<Result<PeopleList>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
   const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
   const chosen = maxBy(sheets.value, addressesIn)
-  const warnings = sheets.value
-    .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)
-    .map((sheet) =>
+  for (const other of sheets.value.filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0))
+    warnings.push(
       t('We read only the sheet “{sheet}”. To import “{otherSheet}”, save it as its own file.', {
         sheet: chosen?.name ?? '',
-        otherSheet: sheet.name,
+        otherSheet: other.name,
       }),
     )
-  const people = await peopleFromTable(chosen?.rows ?? [], options)
-  return people.ok ? ok({ people: people.value, warnings }) : people
+  return peopleFromTable(chosen?.rows ?? [], options)
 }
 
 /** PDF, RTF, HTML, XML, JSON, vCard and iCalendar files can hold addresses, but are not lists of people. */
 const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
-async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
+async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: string[]): Promise<Result<PeopleList>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
     return unreadableFileError(
       `${t('This is an old Excel file or Word file, or it has a password.')} ${saveAsAdvice()}`,
     )
-  const warnings: string[] = []
   const text = await decodeText(bytes, (message) => warnings.push(message))
   if (text === null) return unreadableFileError(`${t('This file has bytes that aren’t text.')} ${saveAsAdvice()}`)
   if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage())
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  const hasColumns = (header?.cells.length ?? 0) > 1 || isHeaderlessTable(rows.value)
-  const belowHeader = () =>
-    text
-      .split('\n')
-      .fill('', 0, header?.line ?? 0)
-      .join('\n')
-  const people = await (hasColumns ? peopleFromTable(rows.value, options) : peopleFromText(belowHeader(), options))
-  return people.ok ? ok({ people: people.value, warnings }) : people
+  if ((header?.cells.length ?? 0) > 1 || isHeaderlessTable(rows.value)) return peopleFromTable(rows.value, options)
+  const belowHeader = text.split('\n').fill('', 0, header?.line ?? 0)
+  return peopleFromText(belowHeader.join('\n'), options)
 }

@@ -38,14 +38,10 @@ const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
 export function findHeader(rows: readonly Row[]): Row | undefined {
   const top = rows.slice(0, headerSearchRows)
   // A header can't be below an email address, unless that address is in a title row with fewer cells than the header.
+  const mayBeAbove = (above: Row, row: Row) =>
+    !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && row.cells.some(isKnownHeader))
   const isAboveData = (row: Row, at: number) =>
-    !hasAddress(row) &&
-    top
-      .slice(0, at)
-      .every(
-        (above) =>
-          !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && row.cells.some(isKnownHeader)),
-      )
+    !hasAddress(row) && top.slice(0, at).every((above) => mayBeAbove(above, row))
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
   if (named.length > 0) return maxBy(named, (row) => filledCellCountOf(row) + row.cells.filter(isKnownHeader).length)
   const first = top.find(hasAddress)

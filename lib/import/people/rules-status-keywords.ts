@@ -1,4 +1,4 @@
-import type { Meaning } from './view-status-meanings.ts'
+import type { Meaning } from '#lib/import/planned-item-types'
 
 // Not translated in this file: words to look for, in many languages.
 

@@ -1,3 +1,4 @@
+import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from '#lib/import/view'
 import {
   type ColumnRules,
   findOptOutWords,
@@ -5,7 +6,6 @@ import {
   type Status,
   yesOrNoIn,
 } from './rules-status-keywords.ts'
-import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view-status-meanings.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
 const maxListed = 12
@@ -108,9 +108,10 @@ export function readColumnStatuses(
 ): ColumnStatuses | null {
   const tallies = countValues(cells)
   const isStatus = couldBeStatus(columnRules, tallies, forGuests)
-  const guesses = [...tallies].map(([key, { value, count }]) => ({
-    ...{ key, value, count },
-    guessed: guessStatus(value, columnRules, isStatus, forGuests),
+  const guesses = [...tallies].map(([key, tally]) => ({
+    ...tally,
+    key,
+    guessed: guessStatus(tally.value, columnRules, isStatus, forGuests),
   }))
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null
@@ -124,15 +125,11 @@ export function readColumnStatuses(
     const [usual, part] = guessed ?? [isStatus ? 'unknown' : 'yes', anyOther]
     const label = !decided.has(key) && (hasMany || part === anyDate) ? part : value
     const known = usual !== 'unknown'
-    const status = decided.get(normalizeCellValue(label)) ?? (known ? usual : (decided.get(null) ?? usual))
+    const labelKey = normalizeCellValue(label)
+    const status = decided.get(labelKey) ?? (known ? usual : (decided.get(null) ?? usual))
     const means = status === 'unknown' ? null : status === 'unsubscribed' ? 'no' : status
-    const before = listed.get(normalizeCellValue(label))
-    listed.set(normalizeCellValue(label), {
-      value: before?.value ?? label,
-      count: count + (before?.count ?? 0),
-      known,
-      means,
-    })
+    const before = listed.get(labelKey)
+    listed.set(labelKey, { value: before?.value ?? label, count: count + (before?.count ?? 0), known, means })
     statuses.set(key, status)
   }
   const values = [...listed.values()].sort((a, b) => b.count - a.count)

@@ -1,12 +1,11 @@
 import type { Outcome } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
-import type { ReportRow } from '#lib/import/view'
+import type { ReportRow, StatusColumn } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
-import type { StatusColumn } from './view-status-meanings.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
 export type PersonEntry = ReportRow & {

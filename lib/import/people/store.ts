@@ -7,12 +7,6 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
-async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
-  const rows = await tx.$queryRaw<{ email: string }[]>`
-    SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
-  return rows.map(({ email }) => email)
-}
-
 /** Finds the email addresses whose owner deleted their account or changed address. `hash` is in hex. */
 export function findDeletedOrChangedAddresses(
   tx: Tx,
@@ -53,14 +47,13 @@ export async function readSkipReasons(
     SELECT (SELECT "email" FROM "Person" WHERE "id" = r."personId") AS "email",
            CASE r."status" WHEN 'cancelled' THEN 'cancelled' ELSE 'guest' END AS "standing"
       FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid`
-  const retired = (await findDeletedOrChangedAddresses(tx, await emailsWithoutAccount(tx, emails))).map(
-    ({ email }) => ({ email, standing: 'retired' as const }),
-  )
-  return new Map(
-    [...retired, ...others, ...guests, ...rows].flatMap(({ email, standing }) =>
-      standing ? [[email, standing] as const] : [],
-    ),
-  )
+  const withoutAccount = await tx.$queryRaw<{ email: string }[]>`
+    SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
+  const strangers = withoutAccount.map(({ email }) => email)
+  const reasons = new Map<string, SkipReason>()
+  for (const { email } of await findDeletedOrChangedAddresses(tx, strangers)) reasons.set(email, 'retired')
+  for (const { email, standing } of [...others, ...guests, ...rows]) if (standing) reasons.set(email, standing)
+  return reasons
 }
 
 export type NewPerson = Pick<PersonEntry, 'email' | 'name' | 'status'>
