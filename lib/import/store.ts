@@ -1,8 +1,12 @@
 import { hash } from 'node:crypto'
 import type { Tx } from '#lib/db/client'
-import { batchesOf } from './yield-to-event-loop.ts'
 
 const hashOf = (key: string) => hash('sha256', key, 'base64url')
+
+/** Splits items for queries, since preparing a single large query blocks the event loop. */
+export function* batchesOf<T>(items: readonly T[], size = 2000): Generator<T[]> {
+  for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size)
+}
 
 /** Takes the lock that serializes imports, and disables webhooks for this transaction. */
 export async function beginImport(tx: Tx): Promise<void> {

@@ -20,11 +20,6 @@ export async function yieldIfBusy(): Promise<void> {
   busySince = performance.now()
 }
 
-/** Splits items for queries, since preparing a single large query blocks the event loop. */
-export function* batchesOf<T>(items: readonly T[], size = 2000): Generator<T[]> {
-  for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size)
-}
-
 /** Runs an import preview that `signal` can cancel. Once aborted, `work` stops at its next `yieldIfBusy`. */
 export async function runAbortablePreview<T>(signal: AbortSignal, work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {

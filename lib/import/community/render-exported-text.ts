@@ -1,5 +1,6 @@
 import { h } from 'hastscript'
-import { batchesOf, yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { batchesOf } from '#lib/import/store'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { renderArticle } from '#lib/markdown/article'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { markdownKindOfSiteText, type SiteTextKey } from '#lib/site/view'

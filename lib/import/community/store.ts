@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Lists, SiteRecord } from '#lib/export/community/schema'
-import { batchesOf } from '#lib/import/yield-to-event-loop'
+import { batchesOf } from '#lib/import/store'
 
 /** Inserts rows whose fields are named like the columns, table by table. Skips rows that conflict with existing ones. */
 export async function insertRows(tx: Tx, tables: Partial<Record<Prisma.ModelName, readonly object[]>>): Promise<void> {

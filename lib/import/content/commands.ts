@@ -10,7 +10,7 @@ import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
 import { formatFileAndLine, type OnProgress } from '#lib/import/view'
-import { batchesOf, yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-library-pages'
 import { guessResourceKind } from '#lib/resources/rules-guess-kind'
@@ -89,7 +89,7 @@ export async function importItems(
   }
 
   // Write resources first, so that `[[links]]` in the texts can resolve to them.
-  for (const batch of batchesOf(newItemsOfKind(verdicts, 'resource'))) {
+  for (const batch of store.batchesOf(newItemsOfKind(verdicts, 'resource'))) {
     await writeResources(tx, batch)
     await advance(batch.length)
   }
@@ -179,7 +179,7 @@ async function markAlreadyExistingItems(
     const { type, title, day = '' } = verdict.item
     if (pages.has(`${type}:${title}:${day}`)) verdict.outcome = 'known'
   }
-  for (const batch of batchesOf(newItemsOfKind(verdicts, 'resource'))) {
+  for (const batch of store.batchesOf(newItemsOfKind(verdicts, 'resource'))) {
     const resources = batch.map(({ item }) => toResourceInput(item))
     const found = await findExistingResources(tx, resources)
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
