@@ -45,10 +45,9 @@ export async function searchSite(
   if (text.trim() === '') return ok({ results: [], similar: false, more: false })
   const parsed = await parseSearchAndResolveDates(text, now)
   if (!parsed.ok) return parsed
-  await translateSitePagesInIndex()
   const query = parsed.value
   const who = searcherOf(actor)
-  const indexQuery = await store.compileQuery(db(), query)
+  const [indexQuery] = await Promise.all([store.compileQuery(db(), query), translateSitePagesInIndex()])
   const exact = await store.findItemsMatchingAllTerms(db(), query, indexQuery, who, [(page - 1) * perPage, perPage + 1])
   const close =
     page === 1 && needsPartialMatches(query, exact.items.length)

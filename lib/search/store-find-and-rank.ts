@@ -52,6 +52,13 @@ export const allOf = joined(' & ')
 /** Combines queries of which one must match. Empty ones have no effect. */
 export const anyOf = joined(' | ')
 
+/** Drops alternatives that another covers, as `'log'` in `'log':* | 'log'`. The index would read their rows twice. */
+function withoutRepeatedWords(query = ''): string {
+  if (/[&(<]/.test(query)) return query
+  const words = new Set(query.split(' | '))
+  return [...words].filter((word) => !words.has(`${word}:*`)).join(' | ')
+}
+
 const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
@@ -88,8 +95,8 @@ export async function compileQuery(
            tsvector_to_array(to_tsvector('english', ${spelled})) AS "stems"`
   const compiled = all.map((term, at) => ({
     ...term,
-    words: anyOf([row?.starts[at] ?? '', term.within]),
-    wholeWords: anyOf([row?.wholes[at] ?? '', term.within]),
+    words: anyOf([withoutRepeatedWords(row?.starts[at]), term.within]),
+    wholeWords: anyOf([withoutRepeatedWords(row?.wholes[at]), term.within]),
   }))
   return {
     phrases: '',

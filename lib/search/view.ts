@@ -125,15 +125,21 @@ export function createHighlightMatcher(
   const isWithin = (folded: string) =>
     (folded.length >= 9 || hasRightToLeft(folded)) &&
     starts.some((start) => mayBeWithinWords(start) && folded.includes(start))
+  // Folding is the costly part, and the results of one search share most of their words.
+  const verdicts = new Map<string, boolean>()
+  const isSearched = (word: string) => {
+    if (!verdicts.has(word)) {
+      const folded = normalizeSearchText(word)
+      verdicts.set(word, isMatch(folded) || isWithin(folded))
+    }
+    return verdicts.get(word)
+  }
   const phrases = initials.map((letters) => [...letters].map((letter) => `${letter}\\p{L}*`).join('[ -]'))
   const literal = [...needles.map((needle) => needle.replace(/[.+]/g, '\\$&')), ...phrases].join('|') || '(?!)'
   // Each character of a script without spaces is its own piece, so that a match can begin at any of them.
   const pieces = new RegExp(`(${literal})|${unspacedScripts}|${spacedWord}`, 'giu')
   return (text) =>
     [...text.matchAll(pieces)]
-      .filter(
-        ([piece, needle]) =>
-          needle !== undefined || [isMatch, isWithin].some((test) => test(normalizeSearchText(piece))),
-      )
+      .filter(([piece, needle]) => needle !== undefined || isSearched(piece))
       .map(({ 0: piece, index }) => ({ index, length: piece.length }))
 }
