@@ -149,7 +149,11 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
     const best = file.sources.get(ranked.day[0] ?? '')
     const written =
       best && !best.day && previousDay && findDay(/^\d\d?\/\d\d?/.exec(best.text)?.[0] ?? best.text, previousDay)
-    if (written) Object.assign(best, { written, day: written.dates[0] })
+    if (written) {
+      const later = written.dates.filter((date) => date > previousDay)
+      const dates = later.length > 0 && !options.dates ? later : written.dates
+      Object.assign(best, { written: { ...written, dates }, day: dates[0] })
+    }
     const [lines, [time]] = [linesOf(file, 'day'), linesOf(file, 'time')]
     const [first = decided.day] = lines
     // Two files with one day suggest that one was copied from the other. Prefer a later day that no file has.

@@ -30,6 +30,14 @@ describe('the day of a set', () => {
     },
   )
 
+  it('follows the meeting before it, if it has no year and can be read in two ways', async () => {
+    const written = ['2022-08-20', '2022-09-17', '2022-10-15', '12/3', '2023-01-21']
+    const files = Object.fromEntries(
+      written.map((day, at) => [`notes/${at}.md`, `# Tea ${at}\n\nKiedy: ${day} 13:00\n\nTwo talks.`]),
+    )
+    expect(await daysOf({ ...files, 'other.md': '# Other\n\nSince 25/03/2019, we drink tea.' })).toContain('2022-12-03')
+  })
+
   it('leaves a post without that day a page', async () => {
     const { found } = await readFiles({
       ...posts,
