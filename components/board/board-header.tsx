@@ -1,6 +1,6 @@
 'use client'
 
-import { QrCode, Users, Video } from 'lucide'
+import { Plus, QrCode, Users, Video } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
@@ -90,7 +90,8 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
           data-key="propose"
           onClick={() => openDialog({ kind: 'propose' })}
         >
-          {t('Propose')}
+          <Icon of={Plus} />
+          <span>{t('Propose')}</span>
         </Button>
       ) : null}
     </header>

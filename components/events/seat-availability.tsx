@@ -4,6 +4,7 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 
 /** Shows how many seats are free, or nothing if they are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
@@ -15,7 +16,9 @@ export function SeatAvailability({ event }: { event: PoolView & { pools: Pools |
     <>
       <div className="fact grid gap-1 text-muted">
         {pools ? (
-          seatModes.map((mode) => <SeatCountLine key={mode} seats={pools[mode]} name={`${modeNames()[mode]}: `} />)
+          seatModes.map((mode) => (
+            <SeatCountLine key={mode} seats={pools[mode]} name={withLabel(modeNames()[mode], '')} />
+          ))
         ) : (
           <SeatCountLine seats={event} name="" />
         )}

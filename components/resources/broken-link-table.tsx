@@ -6,6 +6,7 @@ import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { BrokenLink } from '#lib/resources/mentions/view'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 
 const sourceKinds = perLanguage(() => ({
   notes: { name: t('Notes'), editor: paths.organizeNotes },
@@ -22,7 +23,8 @@ export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): Re
         {name.startsWith('/') ? name : `[[${name}]]`}
       </bdi>,
       <TextLink key="place" href={sourceKinds()[kind].editor(id)} className="wrap-anywhere">
-        {sourceKinds()[kind].name}: <bdi>{title}</bdi>
+        {withLabel(sourceKinds()[kind].name, '')}
+        <bdi>{title}</bdi>
       </TextLink>,
     ],
   }))

@@ -9,6 +9,7 @@ import { seatModes } from '#lib/events/schema'
 import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }
@@ -30,7 +31,7 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
         seatModes.map((mode) => (
           <SeatsTaken
             key={mode}
-            name={`${modeNames()[mode]}: `}
+            name={withLabel(modeNames()[mode], '')}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
             going={countSeatedPeople(parties.filter((party) => party.mode === mode))}
             past={past}

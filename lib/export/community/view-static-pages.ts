@@ -123,7 +123,7 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
     title: site.name,
     lead: site.tagline,
     facts: [
-      [t('We meet'), joinWithDots(site.frequency, zoneName(site.timeZone))],
+      [site.frequency ? t('We meet') : t('Time zone'), joinWithDots(site.frequency, zoneName(site.timeZone))],
       [t('Hosted by'), site.hosts],
       [t('Contact'), site.contactEmail],
     ],
