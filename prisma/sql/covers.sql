@@ -4,7 +4,8 @@ CREATE FUNCTION cover_seed(event uuid, color bigint) RETURNS integer LANGUAGE sq
 $$;
 
 -- Gives a new event the color whose last use is farthest away in the list of events. The color stays if the event moves.
-CREATE FUNCTION event_cover() RETURNS trigger LANGUAGE plpgsql AS $$
+-- Without the settings, a plan that was made for a small table would read all events for each one of an import.
+CREATE FUNCTION event_cover() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 BEGIN
   SELECT cover_seed(NEW."id", color) INTO NEW."coverSeed"
     FROM generate_series(0, 8) AS color

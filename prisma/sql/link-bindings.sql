@@ -13,11 +13,14 @@ END $$;
 CREATE FUNCTION links_bind(text_id text, tree jsonb, own uuid, series uuid) RETURNS void LANGUAGE plpgsql
 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
 DECLARE
-  keys text[] := ARRAY(SELECT DISTINCT "key" FROM tree_links(tree) WHERE "name" IS NOT NULL);
+  -- Most texts only link to other sites, and this test costs much less than listing the links.
+  has_own_links boolean := jsonb_path_exists(tree, 'strict $.**?(exists(@.dataWiki) || @.href like_regex "^(?!https?://)")');
+  keys text[] := CASE WHEN has_own_links THEN ARRAY(SELECT DISTINCT "key" FROM tree_links(tree) WHERE "name" IS NOT NULL) ELSE '{}' END;
   -- A version that is restored needs the bindings of links that were removed since.
   has_versions boolean := tree IS NOT NULL AND text_id ~ '^(?:notes|page):';
 BEGIN
   DELETE FROM "LinkBinding" WHERE "source" = text_id AND "key" <> ALL (keys) AND ("targetId" IS NULL OR NOT has_versions);
+  IF keys = '{}' THEN RETURN; END IF;
   INSERT INTO "LinkBinding" AS b ("source", "key", "targetId")
   SELECT text_id, wanted, coalesce(
       (SELECT other."targetId" FROM "Event" e JOIN "LinkBinding" other ON other."source" = 'event:' || e."id" AND other."key" = wanted

@@ -88,18 +88,27 @@ SET search_path = pg_catalog, public AS $$
 DECLARE
   unspaced CONSTANT text :=
     '[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3005\u3041-\u3096\u30a1-\u30fa\u30fc-\u30ff\u3400-\u9fff\uac00-\ud7af\U00020000-\U0003134f]+';
-  composed text := normalize(coalesce(given, ''), NFKC);
-  spaced text := regexp_replace(composed, unspaced, ' ', 'g');
-  folded text := search_fold(concat_ws(' ', composed, nullif(spaced, composed), search_names(spaced)));
-  words tsvector := to_tsvector('simple', folded) || to_tsvector('english', folded);
+  composed text := coalesce(given, '');
+  spaced text := composed;
+  extended text;
+  folded text;
+  words tsvector;
 BEGIN
+  IF composed = '' THEN RETURN ''; END IF;
+  IF octet_length(composed) > length(composed) THEN
+    composed := normalize(composed, NFKC);
+    spaced := regexp_replace(composed, unspaced, ' ', 'g');
+  END IF;
+  extended := concat_ws(' ', composed, nullif(spaced, composed), search_names(spaced));
+  folded := search_fold(extended);
+  words := to_tsvector('simple', folded) || to_tsvector('english', folded);
   IF spaced <> composed THEN
     words := words || (SELECT string_agg(DISTINCT quote_literal(pair) || ':1', ' ')::tsvector
       FROM regexp_matches(composed, unspaced, 'g') run,
            LATERAL (SELECT letter || lead(letter, 1, '') OVER (ORDER BY nth) AS pair
                       FROM unnest(string_to_array(run[1], NULL)) WITH ORDINALITY AS letters(letter, nth)) pairs);
   END IF;
-  RETURN setweight(words, weight) || search_parts(search_fold(spaced));
+  RETURN setweight(words, weight) || search_parts(CASE WHEN extended = spaced THEN folded ELSE search_fold(spaced) END);
 END $$;
 
 -- Marks for initials. Three to five words in a row count, if no small word or punctuation stands between them: `initials:rpc` in a
