@@ -44,6 +44,13 @@ function showInChosenLanguage(form: HTMLFormElement, chooseLanguage: FormAction)
   startTransition(() => void chooseLanguage(initialFormState, data).catch(() => undefined))
 }
 
+function copyChosenLogo(from: HTMLFormElement | null, to: HTMLFormElement | null): void {
+  const [before, after] = [from, to].map((form) => form?.querySelector<HTMLInputElement>('input[name=logo]'))
+  if (!before?.files?.length || !after) return
+  after.files = before.files
+  after.dispatchEvent(new Event('change', { bubbles: true }))
+}
+
 type Props = {
   action: FormAction
   chooseLanguage: FormAction
@@ -59,6 +66,7 @@ export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, ba
   const language = useSyncExternalStore(subscribeToNothing, suggestedLanguage, siteLanguage)
   const [beforeSwitch] = useState(() => formBeforeSwitch && formValues(new FormData(formBeforeSwitch)))
   const formRef = useRef<HTMLFormElement>(null)
+  useEffect(() => copyChosenLogo(formBeforeSwitch, formRef.current), [])
   useEffect(() => {
     if (formRef.current && !formBeforeSwitch && language !== siteLanguage())
       showInChosenLanguage(formRef.current, chooseLanguage)
