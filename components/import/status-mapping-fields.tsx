@@ -4,9 +4,9 @@ import type { Meaning } from '#lib/import/planned-item-types'
 import {
   anyDate,
   anyOther,
-  type Decision,
   formatPeopleCount,
   type StatusColumn,
+  type StatusDecision,
   type StatusValue,
 } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
@@ -34,9 +34,9 @@ const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !kno
 
 type Props = {
   columns: StatusColumn[]
-  decisions: Decision[] | undefined
+  decisions: StatusDecision[] | undefined
   forGuests: boolean
-  onChange: (decisions: Decision[]) => void
+  onChange: (decisions: StatusDecision[]) => void
 }
 
 /** Maps each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out". */
@@ -46,7 +46,7 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
   const open = columns.filter(hasUnknown)
   const decided = (column: number, value?: string) =>
     decisions.find((one) => one.column === column && one.value === value)?.means
-  const decide = (places: Omit<Decision, 'means'>[], means: Meaning | '') =>
+  const decide = (places: Omit<StatusDecision, 'means'>[], means: Meaning | '') =>
     onChange([
       ...decisions.filter((one) => !places.some(({ column, value }) => one.column === column && one.value === value)),
       ...(means ? places.map((place) => ({ ...place, means })) : []),

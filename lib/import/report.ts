@@ -7,6 +7,7 @@ import { entryKinds } from '#lib/resources/view-library-page'
 import { markdownKindOfSiteText } from '#lib/site/view'
 import { truncateText } from '#lib/text'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { ExportRow, Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
 import { outcomes } from './planned-item-types.ts'
@@ -156,7 +157,7 @@ function createPreviewTextLister(): (item: Item) => ReportText[] {
       if (!written) return []
       const markdown = written.replace(
         picturePlaceholder,
-        (_, _alt, path: string) => `*${t('Picture')}: ${escapeMarkdown(decode(path))}*`,
+        (_, _alt, path: string) => `*${withLabel(t('Picture'), escapeMarkdown(decode(path)))}*`,
       )
       left -= markdown.length
       if (left >= 0 || markdown.length <= excerptLength) return { label, markdown, kind }
@@ -168,7 +169,7 @@ function createPreviewTextLister(): (item: Item) => ReportText[] {
 const asLines = (lines: readonly (string | undefined)[]) =>
   lines.flatMap((line) => (line ? line.split('\n').map(escapeMarkdown) : [])).join('\n')
 const asLinks = (links: readonly { label: string; url: string | null }[]) =>
-  asLines(links.map(({ label, url }) => (url && url !== label ? `${label}: ${url}` : label)))
+  asLines(links.map(({ label, url }) => (url && url !== label ? withLabel(label, url) : label)))
 
 function labeledTextsOfItem(item: Item): [label: string, markdown: string | undefined, kind?: ReportText['kind']][] {
   switch (item.kind) {

@@ -5,7 +5,7 @@ import { personName } from '#lib/people/schema'
 import { emailAddress, id, label, optional, prose } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
 import { facts, meanings, textKinds } from './planned-item-types.ts'
-import { longestValue } from './view.ts'
+import { maxStatusValueLength } from './view.ts'
 
 const columnNumber = z.int({ error: tLater('Use the number of a column.') }).max(16_384)
 const column = columnNumber.min(0).optional()
@@ -13,7 +13,7 @@ const path = z.string().max(1000)
 
 const decision = z.object({
   column: columnNumber.min(1, { error: tLater('Columns count from 1.') }),
-  value: z.string().max(longestValue).optional(),
+  value: z.string().max(maxStatusValueLength).optional(),
   means: z.enum(meanings, { error: tLater('A value means one of: {choices}.', { choices: meanings.join(', ') }) }),
 })
 const kindChoice = z.object({

@@ -85,12 +85,12 @@ export const columnLabels = perLanguage(
 )
 
 /** The meaning that an organizer gave to a value. Without `value`, it applies to all unknown values of the column. */
-export type Decision = { column: number; value?: string | undefined; means: Meaning }
+export type StatusDecision = { column: number; value?: string | undefined; means: Meaning }
 
 /** Placeholder values in the preview: for all dates in a column, and for the rest of a column with many values. */
 export const [anyDate, anyOther] = ['(date)', '(other)']
 
-export const longestValue = 200
+export const maxStatusValueLength = 200
 
 /** A column that may mark who opted out or isn't coming. */
 export type StatusColumn = Report['statusColumns'][number]

@@ -2,9 +2,6 @@ import type { BoardEvent } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, type Instant, takenBackTitle } from '#lib/board/model/state'
 import { topicsMergedInto } from '#lib/board/model/topic-order'
 
-// Not translated: exports that have no `takenBack` mark such a topic only by this title.
-export const deletedTopicTitle = 'Taken back by its author'
-
 /**
  * Anonymizes participants. With `deleteTexts`, also deletes their lines (notes, links and so on) and the texts of their
  * topics, including the `copies` that others carried over to this board. Anonymous topics keep their texts, since

@@ -79,8 +79,8 @@ export async function readRecurringEntry(
   const lastDay = goesOn ? until?.slice(0, 10) : upcoming.at(-1)?.planned.date
   const series = seriesOf(upcoming, key, lastDay ?? null)
   if (!series) {
-    const date = goesOn && formatLongDate(horizon)
-    if (date)
+    const date = formatLongDate(horizon)
+    if (goesOn)
       reading.warn(line, t('A series can’t repeat like “{title}”, so we made events up to {date}.', { title, date }))
     return [...occurrences.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }

@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import type { Lists, SiteRecord } from '#lib/export/community/schema'
 import { batchesOf } from '#lib/import/store'
 
-/** Inserts rows whose fields are named like the columns, table by table. Skips rows that conflict with existing ones. */
+/** Inserts rows whose fields are named like the columns, table by table: list a table before those that refer to it. Skips conflicting rows. */
 export async function insertRows(tx: Tx, tables: Partial<Record<Prisma.ModelName, readonly object[]>>): Promise<void> {
   for (const [table, rows] of Object.entries(tables)) {
     const name = Prisma.raw(`"${table}"`)

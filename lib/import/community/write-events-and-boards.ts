@@ -1,4 +1,3 @@
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { listUnannouncedEvents } from '#lib/events/announcements/store'
 import { isReminderDue, reminders } from '#lib/events/reminders/rules'
@@ -9,6 +8,9 @@ import { syncNotesTopics } from '#lib/notes/topics/store'
 import { renderExportedText, toRowBatches } from './render-exported-text.ts'
 import { withUniqueSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
+
+// Not translated: exports that have no `takenBack` mark such a topic only by this title.
+const legacyTakenBackTitle = 'Taken back by its author'
 
 // Not translated in this file: the names of SQL tables.
 
@@ -139,7 +141,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     ],
     // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
     Topic: topics.map(({ votes: _votes, takenBack, ...topic }) =>
-      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === deletedTopicTitle && topic.details === '') }),
+      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === legacyTakenBackTitle && topic.details === '') }),
     ),
     Vote: voted.map(({ eventId, id, votes }) => ({ boardId: eventId, topicId: id, participantId: authorId, votes })),
     Line: lines.map(onBoard),

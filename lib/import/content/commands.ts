@@ -145,7 +145,7 @@ function findObsoleteVideoCallWarnings({ verdicts, problems }: Plan, eventTarget
   )
 }
 
-/** Marks items as `known` if they were imported before or the site has them. Returns the id to use for each event. */
+/** Marks items that were imported before or that the site has as `known`, and excludes invalid suggestions. Returns each event's id. */
 async function markAlreadyExistingItems(
   tx: Tx,
   verdicts: readonly Verdict[],

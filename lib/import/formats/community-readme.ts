@@ -6,7 +6,7 @@ import {
   isInternalLinkLine,
   linesIn,
   resourceOfLine,
-  trimSigns,
+  trimSeparators,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/parse-into-sections'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
@@ -43,7 +43,7 @@ const sitePartPatterns: readonly [RegExp, SitePart][] = [
 /** The part of the site, such as `about` or `conduct`, that a heading or file name stands for; undefined if none. */
 export function siteSectionOfHeading(title: string): SitePart | undefined {
   const spaced = title.replace(/[-_](?=\w)/g, ' ')
-  const words = trimSigns(spaced.replace(/^co organi/i, 'co-organi').replace(/meet up/i, 'meetup'))
+  const words = trimSeparators(spaced.replace(/^co organi/i, 'co-organi').replace(/meet up/i, 'meetup'))
   return sitePartPatterns.find(([name]) => name.test(words))?.[1] ?? (resourceKindOfHeading(words) && 'resources')
 }
 

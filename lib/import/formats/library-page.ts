@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/find-dates-and-times'
 import { leadingSentences } from '#lib/import/leading-sentences'
 import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { hasLink, linesIn, resourceOfLine, trimSigns } from '#lib/import/markdown/link-lines-to-resources'
+import { hasLink, linesIn, resourceOfLine, trimSeparators } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/parse-into-sections'
 import { coverOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
@@ -76,7 +76,7 @@ function openingTextOf(blocks: readonly RootContent[]): string {
 function titleOfFile(file: string, lead: string): string {
   const own = /^(?:index|readme)$/i.test(baseNameOf(file)) ? (file.split('/').at(-2) ?? '') : baseNameOf(file)
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
-  const name = trimSigns(words.includes(' ') ? words : words.replace(/[-_]+/g, ' '))
+  const name = trimSeparators(words.includes(' ') ? words : words.replace(/[-_]+/g, ' '))
   const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
   const short = start.length <= 80 ? start : `${truncateText(start, 79).replace(/\s\S*$/, '')}…`
   const title = /\p{L}/u.test(name) ? name : short

@@ -3,7 +3,7 @@ import {
   isInternalLinkLine,
   linesIn,
   resourceOfLine,
-  trimSigns,
+  trimSeparators,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/planned-item-types'
@@ -44,7 +44,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
   const hasLists = intro?.children.flatMap(sectionsIn).some(({ blocks }) => blocks.some(({ type }) => type === 'list'))
   const menus = new Set(hasLists ? intro?.blocks.filter(({ type }) => type === 'paragraph') : [])
   const read = async ({ title, blocks, children }: Section, above: string[]): Promise<void> => {
-    const heading = trimSigns(title).replace(/^awesome[ -]/i, '')
+    const heading = trimSeparators(title).replace(/^awesome[ -]/i, '')
     const tags = heading ? [...above, heading] : above
     for (const block of blocks) {
       await yieldIfBusy()

@@ -12,7 +12,7 @@ import {
   resolveDate,
 } from '#lib/import/find-dates-and-times'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { linesIn, type ResourceCandidate, trimSigns } from '#lib/import/markdown/link-lines-to-resources'
+import { linesIn, type ResourceCandidate, trimSeparators } from '#lib/import/markdown/link-lines-to-resources'
 import {
   baseNameOf,
   blocksIn,
@@ -197,10 +197,10 @@ function meetingTitleOf(
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
-  const closed = trimSigns(bare.replace(/\([\s,]*\)|\[\s*\]/g, ' '))
+  const closed = trimSeparators(bare.replace(/\([\s,]*\)|\[\s*\]/g, ' '))
     .replace(/( [-–—|·@]|[,:])(?: (?:[-–—|·,@]|at(?= [-–—|·,]))(?= |$))+/g, '$1')
     .replaceAll(' ,', ',')
-  const title = trimSigns(closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, ''))
+  const title = trimSeparators(closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, ''))
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   const numbered = ` #${number}${words ? `: ${words}` : ''}`
   if (number && (community || !words)) return { title: name + numbered, keyTitle: keyName + numbered }

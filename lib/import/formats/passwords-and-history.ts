@@ -13,14 +13,16 @@ export function passwordsOrHistoryRefusalOf(text: string): string | null {
   const start = text.slice(0, 200_000).trimStart()
   const fields = fieldNamesOf(start).map((name) => name.replaceAll('"', '').trim())
   const has = (field: RegExp) => fields.some((name) => field.test(name))
-  if ((has(passwordField) && /https?:|www\./i.test(start)) || isHeaderlessLoginTable(start))
+  if (isHeaderlessLoginTable(start))
+    return t('This file seems to have saved passwords, so we import nothing of it. If it has none, add a header row.')
+  if (has(passwordField) && /https?:|www\./i.test(start))
     return t('This file has saved passwords, so we import nothing of it.')
   // The class marks an entry in Google Takeout's "My Activity".
   const isHistory = (has(visitField) && !has(/^e-?mail/i)) || start.includes('class="outer-cell mdl-cell')
   return isHistory ? t('This file is a browsing history, so we import nothing of it.') : null
 }
 
-/** Whether at least half the first rows are name, URL, user and password. Links with tags can have one such sign. */
+/** Whether at least half the first rows are name, URL, user and password. A row needs two signs of a login, as links can have one. */
 function isHeaderlessLoginTable(text: string): boolean {
   const lines = text.replaceAll('"', '').split('\n', 20).filter(Boolean)
   const logins = lines.filter((line) => {

@@ -58,10 +58,10 @@ function isLinkEntry(runs: readonly TextSpan[]): boolean {
 export const hasLink = ({ runs }: ResourceCandidate): boolean => runs.some(({ url }) => url)
 const isBareUrl = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
-const trimmedTextOf = (runs: readonly TextSpan[]) => trimSigns(runs.map(({ text }) => text).join(''))
+const trimmedTextOf = (runs: readonly TextSpan[]) => trimSeparators(runs.map(({ text }) => text).join(''))
 
 /** A text on one line, without the separators and emoji around it. */
-export function trimSigns(written: string): string {
+export function trimSeparators(written: string): string {
   const text = written.replace(/\s+/g, ' ').slice(0, 2000)
   return text.replace(/^(?::\w+:|[\s\p{Pd}:|,·\p{Extended_Pictographic}]|\uFE0F|\.(?!\w))+|[\s\p{Pd}:|,·]{1,20}$/gu, '')
 }

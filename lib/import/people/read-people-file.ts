@@ -5,6 +5,7 @@ import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { undecidedStatusWarning } from './rules.ts'
 import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'
@@ -24,7 +25,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
   const typo = entries.find(({ hasTypo }) => hasTypo)
-  const advice = typo ? `${t('Line {line}', { line: typo.line })}: ${typo.note}` : t('We need one for each person.')
+  const advice = typo ? withLabel(t('Line {line}', { line: typo.line }), typo.note) : t('We need one for each person.')
   return fail('invalid', 'no-addresses', `${t('We found no email addresses.')} ${advice}`)
 }
 

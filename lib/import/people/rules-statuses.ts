@@ -1,4 +1,4 @@
-import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from '#lib/import/view'
+import { anyDate, anyOther, maxStatusValueLength, type StatusDecision, type StatusValue } from '#lib/import/view'
 import {
   type ColumnRules,
   findOptOutWords,
@@ -26,7 +26,7 @@ const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => f
 const isPlainWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
 export function normalizeCellValue(cell: string): string {
-  return isBlank(cell) ? '' : cell.slice(0, longestValue).toWellFormed().toLowerCase()
+  return isBlank(cell) ? '' : cell.slice(0, maxStatusValueLength).toWellFormed().toLowerCase()
 }
 
 type Tally = { value: string; count: number }
@@ -37,7 +37,7 @@ function countValues(cells: readonly string[]): Map<string, Tally> {
     const key = normalizeCellValue(cell)
     const seen = values.get(key)
     if (seen) seen.count++
-    else values.set(key, { value: key && cell.slice(0, longestValue).toWellFormed(), count: 1 })
+    else values.set(key, { value: key && cell.slice(0, maxStatusValueLength).toWellFormed(), count: 1 })
   }
   return values
 }
@@ -103,7 +103,7 @@ export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Stat
 export function readColumnStatuses(
   cells: readonly string[],
   columnRules: ColumnRules,
-  decisions: readonly Decision[],
+  decisions: readonly StatusDecision[],
   forGuests: boolean,
 ): ColumnStatuses | null {
   const tallies = countValues(cells)

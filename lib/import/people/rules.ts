@@ -4,6 +4,7 @@ import type { ReportRow, StatusColumn } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
 
@@ -57,7 +58,7 @@ export function decidePersonOutcome(
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
   if (skipReason) return as(skipOutcomes()[skipReason][0], skipOutcomes()[skipReason][1])
-  if (status === 'unknown') return as('excluded', `${t('Not decided')}: ${entry.note}`)
+  if (status === 'unknown') return as('excluded', withLabel(t('Not decided'), entry.note))
   if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
   const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
   return isOut ? as('excluded', entry.note) : entry

@@ -150,9 +150,10 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
     const written =
       best && !best.day && previousDay && findDay(/^\d\d?\/\d\d?/.exec(best.text)?.[0] ?? best.text, previousDay)
     if (written) {
-      const later = written.dates.filter((date) => date > previousDay)
-      const dates = later.length > 0 && !options.dates ? later : written.dates
-      Object.assign(best, { written: { ...written, dates }, day: dates[0] })
+      // Of the two readings of 3/5, drop one that lies before that meeting, unless the organizer chose the order.
+      const later = options.dates ? [] : written.dates.filter((date) => date >= previousDay)
+      const dates = later.length > 0 ? later : written.dates
+      Object.assign(best, { written: { ...written, dates }, day: later.toSorted()[0] ?? dates[0] })
     }
     const [lines, [time]] = [linesOf(file, 'day'), linesOf(file, 'time')]
     const [first = decided.day] = lines

@@ -30,12 +30,23 @@ describe('the day of a set', () => {
     },
   )
 
-  it('follows the meeting before it, if it has no year and can be read in two ways', async () => {
-    const written = ['2022-08-20', '2022-09-17', '2022-10-15', '12/3', '2023-01-21']
+  it.each([
+    [['12/3'], ['2022-12-03']],
+    [
+      ['12/3', '12/3'],
+      ['2022-12-03', '2022-12-03'],
+    ],
+    [
+      ['2023-02-20', '7/3', '9/4'],
+      ['2023-02-20', '2023-03-07', '2023-04-09'],
+    ],
+  ])('follows the meeting before it, if it has no year and can be read in two ways: %s', async (last, days) => {
+    const written = ['2022-08-20', '2022-09-17', '2022-10-15', ...last]
     const files = Object.fromEntries(
       written.map((day, at) => [`notes/${at}.md`, `# Tea ${at}\n\nKiedy: ${day} 13:00\n\nTwo talks.`]),
     )
-    expect(await daysOf({ ...files, 'other.md': '# Other\n\nSince 25/03/2019, we drink tea.' })).toContain('2022-12-03')
+    const found = await daysOf({ ...files, 'other.md': '# Other\n\nSince 25/03/2019, we drink tea.' })
+    expect(found.slice(3, -1)).toEqual(days)
   })
 
   it('leaves a post without that day a page', async () => {
