@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { anonymizePersonOnBoard } from '#lib/board/commands-anonymize'
-import { deletedTopicTitle as title } from '#lib/board/decide/anonymize-and-remove-people'
+import { () as title } from '#lib/board/decide/anonymize-and-remove-people'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { readBoard } from '#lib/board/store/read'

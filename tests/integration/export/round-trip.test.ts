@@ -1,6 +1,6 @@
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
+import { takenBackTitle } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { listNames } from '#lib/export/community/schema'
@@ -109,7 +109,7 @@ it('leaves boards that work, and notes that the library knows', async () => {
 
 it('keeps which topics were taken back, and tells it by the title in an export of 0.3.0', async () => {
   const { next } = await aCommunity()
-  await db().topic.updateMany({ where: { boardId: next.id }, data: { title: deletedTopicTitle } })
+  await db().topic.updateMany({ where: { boardId: next.id }, data: { title: takenBackTitle() } })
   const files = await movedOut()
   const takenBack = () => db().topic.findMany({ where: { takenBack: true }, select: { boardId: true } })
   valued(await tryImport(files))

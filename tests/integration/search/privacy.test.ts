@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
+import { takenBackTitle } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -82,7 +82,7 @@ it('finds no topic that was hidden, removed, merged or withdrawn', async () => {
     await db().topic.updateMany({ data: { status } })
     expect(await foundBy(meeting, 'gossip')).toEqual(nobody)
   }
-  await db().topic.updateMany({ data: { status: 'open', title: deletedTopicTitle, takenBack: true } })
+  await db().topic.updateMany({ data: { status: 'open', title: takenBackTitle(), takenBack: true } })
   expect(await foundBy(meeting, 'taken')).toEqual(nobody)
 })
 

@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
+import { takenBackTitle } from '#lib/board/model/state'
 import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
@@ -68,11 +68,11 @@ it('reserves a place for the library next to discussed topics', async () => {
 it('leaves out topics that their author withdrew', async () => {
   const boardId = await aBoard()
   for (let at = 0; at < 2; at++) {
-    const meeting = await aTalk('Vector clocks', deletedTopicTitle)
-    await db().topic.updateMany({ where: { title: deletedTopicTitle }, data: { takenBack: true } })
+    const meeting = await aTalk('Vector clocks', takenBackTitle())
+    await db().topic.updateMany({ where: { title: takenBackTitle() }, data: { takenBack: true } })
     await publish(meeting, '## Vector clocks\n\nWords.')
   }
-  expect(await getFrequentTopics(visitor, boardId)).not.toContain(deletedTopicTitle)
+  expect(await getFrequentTopics(visitor, boardId)).not.toContain(takenBackTitle())
 })
 
 it('leaves out hidden, removed and merged topics, and ignores votes', async () => {

@@ -1,8 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { Channel } from '#lib/board/live/view-patch-channel'
-import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
+import { type Board, isHiddenUntilVoting, takenBackTitle } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
@@ -22,7 +21,7 @@ function hiddenWords({ topics, lines, participants }: Board): { word: string; au
     ...[...participants.values()].flatMap((it) => (it.hidden ? [{ word: quoted(it.name), authorId: it.id }] : [])),
   ]
   // People who left have no name, and what replaces their texts is no secret.
-  return all.filter(({ word }) => word !== '""' && word !== quoted(deletedTopicTitle))
+  return all.filter(({ word }) => word !== '""' && word !== quoted(takenBackTitle()))
 }
 
 /** What a client gets when it reconnects with this version. */
