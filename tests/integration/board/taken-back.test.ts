@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { anonymizePersonOnBoard } from '#lib/board/commands-anonymize'
-import { () as title } from '#lib/board/decide/anonymize-and-remove-people'
+import { takenBackTitle } from '#lib/board/model/state'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { readBoard } from '#lib/board/store/read'
@@ -16,6 +16,8 @@ import { day, fromNow } from '#tests/support/factories'
 import { notesOn } from '#tests/support/mentions'
 import { replay, withoutWords } from '#tests/support/replay'
 import { rowsOf } from '#tests/support/rows'
+
+const title = takenBackTitle()
 
 const found = async () => accepted(await searchSite(visitor, 'taken author')).results.map(({ id }) => id)
 const takeBack = (boardId: string, personId: string) =>
