@@ -14,6 +14,7 @@ import {
   type SetRow,
 } from '#lib/import/view'
 import { truncateText } from '#lib/text'
+import { inLanguage } from '#lib/translation/catalogs'
 
 /** For each missing detail that an import can ask for, a hint that names the command-line option to add. */
 export const optionHints = {
@@ -92,7 +93,9 @@ export function formatImportReport(report: Report, options: ImportOptions, usesS
 function formatImportSummary({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
   if (isPeople && consent === 'ask')
     return `The site emails your request to ${formatPeopleCount(counts.new)} while it runs.`
-  return `Imported ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'nothing new'}. No email was sent.`
+  // A list would otherwise be joined with the "and" of the site's language.
+  const items = inLanguage('en-US', () => formatAddedCounts(added))
+  return `Imported ${isPeople ? formatPeopleCount(counts.new) : items || 'nothing new'}. No email was sent.`
 }
 
 function formatPeopleReport({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {
