@@ -1,6 +1,7 @@
+import { t } from '#lib/translation/t'
 import { perLanguage } from './language.ts'
 
-// This file formats numbers and lists.
+// This file formats numbers, lists and labels.
 
 const conjunction = perLanguage((language) => new Intl.ListFormat(language))
 const disjunction = perLanguage((language) => new Intl.ListFormat(language, { type: 'disjunction' }))
@@ -17,3 +18,6 @@ export const joinWithAnd = (items: readonly string[]): string => conjunction().f
 
 /** Joins items as "Ana, Bo, or Cy". */
 export const joinWithOr = (items: readonly string[]): string => disjunction().format(items)
+
+/** A value after its label and a colon. It is translated because French has a space before the colon. */
+export const withLabel = (label: string, value: string | number): string => t('{label}: {value}', { label, value })

@@ -3,7 +3,7 @@ import { showToast } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */

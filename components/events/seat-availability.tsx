@@ -4,7 +4,7 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 
 /** Shows how many seats are free, or nothing if they are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {

@@ -8,7 +8,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report, SetRow } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { options: ImportOptions; onChange: (part: ImportOptions) => void }

@@ -10,8 +10,7 @@ import {
   type ReportItem,
 } from '#lib/import/view'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
-import { formatNumber } from '#lib/wording'
+import { formatNumber, withLabel } from '#lib/wording'
 
 const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
 

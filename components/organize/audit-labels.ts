@@ -2,7 +2,7 @@ import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { perLanguage } from '#lib/language'
 import { isOfferState, offerStateNames } from '#lib/people/offers/view'
 import { t, tIn } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 
 type Act = AuditRow['act']
 

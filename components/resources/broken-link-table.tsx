@@ -6,7 +6,7 @@ import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { BrokenLink } from '#lib/resources/mentions/view'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 
 const sourceKinds = perLanguage(() => ({
   notes: { name: t('Notes'), editor: paths.organizeNotes },

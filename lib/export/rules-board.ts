@@ -6,7 +6,7 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { draftHeadingOf } from '#lib/notes/rules-headings'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 

@@ -10,7 +10,7 @@ import {
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000

@@ -9,7 +9,7 @@ import { seatModes } from '#lib/events/schema'
 import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }

@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
 const batchWindowMs = 10 * 60_000

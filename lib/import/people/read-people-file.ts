@@ -5,7 +5,7 @@ import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { undecidedStatusWarning } from './rules.ts'
 import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'

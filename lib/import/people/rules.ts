@@ -4,8 +4,7 @@ import type { ReportRow, StatusColumn } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
-import { joinWithAnd } from '#lib/wording'
+import { joinWithAnd, withLabel } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */

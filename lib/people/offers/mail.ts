@@ -6,7 +6,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { offerConfirmationExpiryOf, offerTokenScope } from './rules.ts'
 import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
 import { offerEmailTextsOf } from './view-email-texts.ts'

@@ -20,7 +20,7 @@ import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/translation/with-label'
+import { withLabel } from '#lib/wording'
 import { remind } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
