@@ -8,7 +8,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 import type { Privacy } from '#lib/board/model/state'
 import { formatUpcomingDay } from '#lib/date-format'
-import { placeLabel } from '#lib/events/view'
+import { formatPastPlace } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { NextBoard } from '#lib/resources/mentions/view'
@@ -62,7 +62,7 @@ export function NotesSidebar({ event, extras, when, discussedTopics: hour, priva
         className="card text-[0.9375rem]"
         items={[
           { label: t('When'), value: when },
-          { label: t('Where'), value: <span dir="auto">{placeLabel(event, true)}</span> },
+          { label: t('Where'), value: <span dir="auto">{formatPastPlace(event)}</span> },
           ...(came
             ? [
                 {

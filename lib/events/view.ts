@@ -107,14 +107,10 @@ export function callLinkHint({ mode, status }: { mode: EventMode; status: string
 }
 
 /** Where an event takes place, as text. It never has the link to the call. */
-export function placeLabel(
-  event: { mode: EventMode; place: string | null; status: string },
-  past: boolean,
-  going = false,
-): string {
+export function placeLabel(event: { mode: EventMode; place: string | null; status: string }, past: boolean): string {
   return past
     ? formatPastPlace(event)
-    : [formatShortPlace(event), callLinkHint(event, going)].filter(Boolean).join('. ')
+    : [formatShortPlace(event), callLinkHint(event, false)].filter(Boolean).join('. ')
 }
 
 export function toEventView(event: EventPageView): EventView {

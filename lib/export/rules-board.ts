@@ -6,7 +6,6 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { draftHeadingOf } from '#lib/notes/rules-headings'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
@@ -157,7 +156,7 @@ function tableNamesMarkdownOf(topics: readonly TopicCopy[]): string {
   const items = new Set(
     named.map(
       ({ table = 0, tableName = '' }) =>
-        `- ${withLabel(t('Table {number}', { number: table }), escapeMarkdown(tableName))}\n`,
+        `- ${t('Table {table}: {name}', { table, name: escapeMarkdown(tableName) })}\n`,
     ),
   )
   return items.size > 0 ? `\n${[...items].join('')}` : ''

@@ -62,6 +62,7 @@ export async function addManyResources(
     if (at % 100 === 99) await pause()
     const { same = '', known = null } = found[at] ?? {}
     const before = known ?? added.get(same)
+    // `newId` also runs in browsers, and is too slow for thousands of rows.
     const resource = before ?? { id: randomUUID(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
     answers.push({ ...resource, added: !before })
     if (before) continue
