@@ -18,14 +18,27 @@ export type TokenPurpose =
   | 'calendar'
 
 /** The values that a token's signature covers, besides its id and expiry. Raising `generation` revokes old tokens. */
-export type TokenScope = { purpose: TokenPurpose; subject: string; generation: number }
+export type TokenScope = {
+  purpose: TokenPurpose
+  subject: string
+  generation: number
+  /** Whoever has the link can take part as its guest. Set it only for a link that comes with that warning. */
+  givesSeat?: boolean
+}
 
 /** A parsed token whose signature and expiry have not been verified yet. `checkToken` verifies them. */
 export type UncheckedToken = { id: string; expiresAt: Date; mac: Buffer }
 
 const seconds = (date: Date) => Math.floor(date.getTime() / 1000)
-const macOf = (id: string, expiry: number, scope: TokenScope) =>
-  signWithSiteKey(`token:${scope.purpose}`, id, scope.subject, String(scope.generation), String(expiry)).subarray(0, 24)
+
+function macOf(id: string, expiry: number, { purpose, subject, generation, givesSeat }: TokenScope): Buffer {
+  const parts = [id, subject, String(generation), String(expiry), ...(givesSeat ? ['seat'] : [])]
+  return signWithSiteKey(`token:${purpose}`, ...parts).subarray(0, 24)
+}
+
+function isSignedFor(token: UncheckedToken, scope: TokenScope): boolean {
+  return isEqualInConstantTime(macOf(token.id, seconds(token.expiresAt), scope), token.mac)
+}
 
 /**
  * A suffix that makes every token end in a letter, because email programs leave a trailing "-" or "_" out of a link.
@@ -45,8 +58,13 @@ export function readToken(text: string): UncheckedToken | null {
   return { id, expiresAt: new Date(parseInt(expiry, 36) * 1000), mac: Buffer.from(mac, 'base64url') }
 }
 
-/** Checks that a token was signed for this scope, and then that it has not expired. */
+/** Checks that a token was signed for this scope, with or without the seat, and then that it has not expired. */
 export function checkToken(token: UncheckedToken, scope: TokenScope, now: Date): 'good' | 'expired' | 'bad' {
-  if (!isEqualInConstantTime(macOf(token.id, seconds(token.expiresAt), scope), token.mac)) return 'bad'
+  if (!tokenGivesSeat(token, scope) && !isSignedFor(token, { ...scope, givesSeat: false })) return 'bad'
   return now < token.expiresAt ? 'good' : 'expired'
+}
+
+/** Whether a token was signed with `givesSeat`. Links from 0.5.0 and earlier were not, since they had no warning. */
+export function tokenGivesSeat(token: UncheckedToken, scope: TokenScope): boolean {
+  return isSignedFor(token, { ...scope, givesSeat: true })
 }

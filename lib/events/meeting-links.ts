@@ -1,5 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { checkToken, makeToken, readToken } from '#lib/auth/token'
+import type { SeatClaim } from '#lib/auth/seat-cookie'
+import { checkToken, makeToken, readToken, tokenGivesSeat } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
@@ -55,6 +56,14 @@ export async function linkMeetingRsvpToParticipant(
 ): Promise<void> {
   const rsvp = await resolveJoinLink(db(), text)
   if (rsvp?.eventId === eventId) await linkRsvpToParticipant(db(), rsvp.id, participantId)
+}
+
+/** The seat that a personal link names at this event. Null if the link is not valid, or doesn't give the seat. */
+export async function findSeatOfMeetingLink(text: string, eventId: string): Promise<SeatClaim | null> {
+  const token = readToken(text)
+  const rsvp = await resolveJoinLink(db(), text)
+  if (!token || rsvp?.eventId !== eventId || !tokenGivesSeat(token, meetingLinkTokenScope(rsvp))) return null
+  return { rsvpId: rsvp.id, generation: rsvp.generation, opensCall: true, browser: null }
 }
 
 type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
@@ -174,7 +183,8 @@ export async function getMyMeetingLinkPath(
 export type JoinLinkFields = { id: string; generation: number; event: { id: string; endsAt: Date; mode: string } }
 
 function personalMeetingTokenOf({ id, generation, event }: JoinLinkFields): string {
-  return makeToken(id, rsvpLinkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation }))
+  const scope = meetingLinkTokenScope({ eventId: event.id, generation })
+  return makeToken(id, rsvpLinkExpiry(event.endsAt), { ...scope, givesSeat: true })
 }
 
 /** The path of a guest's personal link to the meeting; null if they attend in person. */

@@ -45,6 +45,13 @@ export const cookies = perLanguage((): readonly KnownCookie[] => [
     lasts: t('until a week after the event'),
   },
   {
+    name: 'rsvp',
+    purpose: t(
+      'Remembers whose link you opened, so that you’re the same guest on every device. One for each event. “I’m someone else” deletes it.',
+    ),
+    lasts: t('180 days'),
+  },
+  {
     name: 'theme',
     purpose: t('Remembers your choice of light or dark colors. It’s only there once you choose.'),
     lasts: t('one year'),

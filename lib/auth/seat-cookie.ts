@@ -1,0 +1,49 @@
+import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
+import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
+
+/**
+ * The RSVP whose link a browser has opened. The signature doesn't say that the seat still exists, so every use checks
+ * the RSVP's state and `generation`.
+ */
+export type SeatClaim = {
+  rsvpId: string
+  generation: number
+  /** False if the browser got the seat from an invitation, which opens neither the call nor the door. */
+  opensCall: boolean
+  /** Names the browser once a press has admitted it to the board. Null until then, since mail scanners open links too. */
+  browser: string | null
+}
+
+/** Long enough for an event that is announced months ahead. */
+const seatSeconds = 180 * 86_400
+
+const macOf = (eventId: string, fields: string) => signWithSiteKey('seat-cookie', eventId, fields).subarray(0, 24)
+
+/** The Set-Cookie line for a seat. A browser has one seat for each event. */
+export function makeSeatCookie(eventId: string, { rsvpId, generation, opensCall, browser }: SeatClaim): string {
+  const fields = [rsvpId, generation, Number(opensCall), browser ?? ''].join('.')
+  return setCookie(`rsvp-${eventId}`, `${fields}~${macOf(eventId, fields).toString('base64url')}`, seatSeconds)
+}
+
+export function expiredSeatCookie(eventId: string): string {
+  return setCookie(`rsvp-${eventId}`, '', 0)
+}
+
+/** The seat that a Cookie header names for this event, if its signature is right. */
+export function readSeatCookie(header: string | null, eventId: string): SeatClaim | null {
+  const [fields, mac] = (readCookie(header, `rsvp-${eventId}`) ?? '').split('~')
+  if (!fields || !mac || !isEqualInConstantTime(macOf(eventId, fields), Buffer.from(mac, 'base64url'))) return null
+
+  const [rsvpId = '', generation, opensCall, browser] = fields.split('.')
+  return { rsvpId, generation: Number(generation), opensCall: opensCall === '1', browser: browser || null }
+}
+
+export function hasSeatCookie(header: string | null): boolean {
+  return header?.includes(cookieName('rsvp-')) ?? false
+}
+
+/** The seat of a link that was just used. A browser that has this seat already stays admitted. */
+export function withEarlierAdmission(seat: SeatClaim, earlier: SeatClaim | null): SeatClaim {
+  const isSame = earlier?.rsvpId === seat.rsvpId && earlier.generation === seat.generation
+  return isSame ? { ...earlier, opensCall: earlier.opensCall || seat.opensCall } : seat
+}
