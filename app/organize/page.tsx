@@ -14,10 +14,10 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { isMeetingTime } from '#lib/events/api-meeting-links'
 import { getToDos } from '#lib/events/organizer-to-dos'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/queries'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { getHealthProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/action-items'
 import { getTurnout } from '#lib/notes/turnout'
@@ -52,7 +52,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     getOpenActions(actor),
     getTurnout(actor, wanted),
   ])
-  const isMeetingNow = next?.view.hasTime && isMeetingTime(next.view, new Date())
+  const isMeetingNow = next && isMeetingTime(next.view, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
       {t('New event')}

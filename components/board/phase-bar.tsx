@@ -16,6 +16,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import type { BoardEvent } from './board-header.tsx'
+import { EarlyStartNotice } from './early-start-notice.tsx'
 import { ModeratorToolButtons } from './moderator-tool-buttons.tsx'
 
 const switchablePhases: Phase[] = ['collecting', 'voting', 'discussing']
@@ -27,21 +28,24 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
   const closeBoard = useCloseBoard()
   if (!moderator || phase === 'closed') return null
   return (
-    <div className="phase-bar needs-script">
-      <fieldset className="phases">
-        <legend className="sr-only">{t('Phase of the board')}</legend>
-        {switchablePhases.map((to) => (
-          <PhaseButton key={to} to={to} now={phase === to} />
-        ))}
-        <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
-          {t('Close…')}
-        </Button>
-      </fieldset>
-      <NextPhaseButton event={event} />
-      {phase === 'discussing' ? null : <LastActionWithUndo />}
-      <ModeratorToolButtons event={event} />
-      <RefusalMessage place="phase" />
-    </div>
+    <>
+      <div className="phase-bar needs-script">
+        <fieldset className="phases">
+          <legend className="sr-only">{t('Phase of the board')}</legend>
+          {switchablePhases.map((to) => (
+            <PhaseButton key={to} to={to} now={phase === to} />
+          ))}
+          <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
+            {t('Close…')}
+          </Button>
+        </fieldset>
+        <NextPhaseButton event={event} />
+        {phase === 'discussing' ? null : <LastActionWithUndo />}
+        <ModeratorToolButtons event={event} />
+        <RefusalMessage place="phase" />
+      </div>
+      <EarlyStartNotice />
+    </>
   )
 }
 
@@ -126,8 +130,9 @@ function useCloseBoard(): () => void {
   const from = useBoard(phaseAfterPendingCommands)
   const running = useBoard(tablesStillDiscussingText)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
+  const { clock } = useBoardLive()
   const notStartedWarning = () =>
-    Date.parse(startsAt) > Date.now()
+    Date.parse(startsAt) > clock.now()
       ? `${t('This event hasn’t started yet. It stays upcoming, but no one can add topics.')} `
       : ''
   const openDialog = useDialog()

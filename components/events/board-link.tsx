@@ -6,6 +6,7 @@ import { t } from '#lib/translation/t'
 /** The board data that decides the link's label. Null until someone has opened the board. */
 export type BoardState = {
   stage: 'before' | 'running' | 'closed'
+  live: boolean
   proposing: boolean
   voting: boolean
   topics: readonly unknown[]
@@ -14,7 +15,7 @@ export type BoardState = {
 /** The label of every link to a board outside Organize. It says what people can do there now. */
 export function boardLinkLabel(board: BoardState): string {
   if (board === null) return t('Propose a topic')
-  if (board.stage === 'running') return t('Join the board')
+  if (board.live) return t('Join the board')
   if (board.stage === 'closed') return t('See the topics')
   if (board.voting && board.topics.length > 0) return t('Vote on topics')
   return board.proposing ? t('Propose a topic') : t('See the topics')

@@ -1,10 +1,7 @@
 'use client'
 
-import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect, useState } from 'react'
 import { t } from '#lib/translation/t'
-
-// These components take durations rather than times, since the device's clock may be wrong.
 
 /** Counts `ms` down, in whole minutes rounded up. Is still correct after the device wakes from sleep. */
 function useMinutesLeft(ms: number): number {
@@ -17,18 +14,9 @@ function useMinutesLeft(ms: number): number {
   return minutes
 }
 
+/** Takes a duration rather than a time, since the device's clock may be wrong. */
 export function StartsIn({ ms }: { ms: number }): ReactNode {
   const minutes = useMinutesLeft(ms)
   if (minutes <= 0) return t('Happening now')
   return t('Starts in {count, plural, one {# minute} other {# minutes}}', { count: minutes })
-}
-
-/** Loads the page's data again, once, when `ms` have passed. */
-export function RefreshAfter({ ms }: { ms: number }): ReactNode {
-  const router = useRouter()
-  const isDue = useMinutesLeft(ms) <= 0
-  useEffect(() => {
-    if (isDue) router.refresh()
-  }, [router, isDue])
-  return null
 }

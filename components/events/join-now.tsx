@@ -3,27 +3,24 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { type JoinOption, meetingOpensAt } from '#lib/events/api-meeting-links'
+import type { JoinOption } from '#lib/events/api-meeting-links'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
-import { RefreshAfter, StartsIn } from './countdown.tsx'
+import { StartsIn } from './countdown.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
-
-const dayMs = 86_400_000
+import { RefreshAtStartAndEnd } from './refresh-at-start-and-end.tsx'
 
 /**
- * Shows “Starts in 5 minutes” and the Join button. Before the meeting opens, `option` is null and nothing is shown. If
- * the meeting opens within a day, the page refreshes at that time.
+ * Shows “Starts in 5 minutes” and the Join button. Before the meeting opens, `option` is null and nothing is shown. The
+ * page refreshes when it opens, and when it is over.
  */
 export function JoinNow({ event, option }: { event: EventView; option: JoinOption | null }): ReactNode {
   const startsAt = new Date(event.startsAt)
-  if (!option) {
-    const ms = +meetingOpensAt({ startsAt }) - Date.now()
-    return ms > 0 && ms < dayMs ? <RefreshAfter ms={ms} /> : null
-  }
+  if (!option) return <RefreshAtStartAndEnd event={event} />
   return (
     <div className="grid w-full gap-2">
+      <RefreshAtStartAndEnd event={event} />
       <p className="heading text-lead">
         <StartsIn ms={Math.max(0, +startsAt - Date.now())} />
       </p>

@@ -32,7 +32,7 @@ export function NextEventButtons(props: Props): ReactNode {
 }
 
 function ButtonsBeforeMeeting({ next, state, later, board }: Props): ReactNode {
-  if (board?.stage === 'running') return <BoardLink slug={next.slug} board={board} />
+  if (board?.live) return <BoardLink slug={next.slug} board={board} />
   const free = later.find((event) => !isFull(event))
   if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>{t('View my RSVP')}</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>{t('Event details')}</ButtonLink>

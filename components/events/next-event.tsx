@@ -5,6 +5,7 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { freeSeatCount, seatsLeftLabel } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -28,11 +29,12 @@ export function NextEvent({
 }): ReactNode {
   const going = event.going > 0 ? t('{count, plural, one {# going} other {# going}}', { count: event.going }) : ''
   const numbers = [going, freeSeatCount(event) === null ? '' : seatsLeftLabel(event)].filter(Boolean)
+  const live = isMeetingTime(event, new Date()) || board?.live
   return (
     <div className="@container">
       <Card as="article" className="next-event">
         <EventCover event={event} shape="card" />
-        {board?.stage === 'running' ? <Badge tone="now">{t('Live now')}</Badge> : <Badge>{t('Next event')}</Badge>}
+        {live ? <Badge tone="now">{t('Live now')}</Badge> : <Badge>{t('Next event')}</Badge>}
         <div>
           <h2 dir={directionOf(event.title)} className="wrap-anywhere">
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>

@@ -7,6 +7,7 @@ import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'
+  live: boolean
   proposing: boolean
   voting: boolean
   topics: DisplayedTopic[]
@@ -15,7 +16,7 @@ export type TopicsView = {
 }
 
 /**
- * Shows an event's topics and a link to the board. A running board's link is left out, as the page has it at the top.
+ * Shows an event's topics and a link to the board. A live board's link is left out, as the page has it at the top.
  * If there are few topics and the board accepts more, topics left over from earlier events (`waiting`) are added.
  */
 export function TopicsSoFar({
@@ -37,7 +38,7 @@ export function TopicsSoFar({
   const over = past || stage === 'closed'
   if (topics.length === 0 && over) return null
   const earlier = proposing && !over ? waiting.slice(0, Math.max(0, Math.min(most, 6) - topics.length)) : []
-  const boardLink = stage === 'running' ? null : <BoardLink slug={slug} board={board} variant="secondary" />
+  const boardLink = board?.live ? null : <BoardLink slug={slug} board={board} variant="secondary" />
   if (topics.length + earlier.length === 0)
     return (
       <Section title={title}>

@@ -3,6 +3,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { identifySession } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
+import { occasionOf } from '#lib/board/rules/meeting-time'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findEventByJoinCode, readBoard, readConnectedParticipantIds, type StoredBoard } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
@@ -66,6 +67,8 @@ export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<st
 /** A board's topics, for pages other than the board. `mine`: this member has voted for the topic. */
 export type OpenTopics = {
   stage: Stage
+  /** Whether the meeting is being held on this board now. */
+  live: boolean
   proposing: boolean
   voting: boolean
   topics: { id: Id; title: string; votes?: number; mine: boolean }[]
@@ -80,12 +83,14 @@ export type OpenTopics = {
 export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
-  const { board, status } = found
+  const { board, status, meeting, now } = found
   const me = actor.kind === 'member' ? findParticipantByPersonId(board, actor.id) : undefined
   const ballot = me && board.ballots.get(me.id)
   const { stage, proposing, voting, topics } = viewBoard(board, 'public', status === 'cancelled')
+  const isHeld = occasionOf(board, meeting, now) === 'meeting' && (meeting.hasTime || stage === 'running')
   return {
     stage,
+    live: status === 'published' && isHeld,
     proposing,
     voting,
     secret: topics.filter((topic) => topic.secret).length,

@@ -6,22 +6,7 @@ import { perLanguage } from '#lib/language'
 import { linkToken } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
-
-/** In ms: how long before the start of an event its meeting opens. */
-const opensEarlyMs = 15 * 60_000
-
-export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
-  return new Date(startsAt.getTime() - opensEarlyMs)
-}
-
-/** Whether pages lead with the button to join: from 15 minutes before the event's start until it is over. */
-export function isMeetingTime(
-  event: { status: string; startsAt: Date | string; overAt: Date | string },
-  now: Date,
-): boolean {
-  const opensAt = meetingOpensAt({ startsAt: new Date(event.startsAt) })
-  return event.status === 'published' && opensAt <= now && now < new Date(event.overAt)
-}
+import { meetingOpensAt } from './rules-meeting-time.ts'
 
 /** What the main button of a page does while it is time for the meeting. */
 export type JoinOption =

@@ -9,15 +9,14 @@ import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import {
-  isMeetingTime,
   type JoinBarrier,
   type JoinOption,
   joinBarrierMessages,
   meetingLinkTokenScope,
-  meetingOpensAt,
   meetingUrlOrRefusalOf,
 } from './api-meeting-links.ts'
 import { joinDetailsOf, meetingUrlOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from './rules.ts'
+import { isMeetingTime, meetingOpensAt } from './rules-meeting-time.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
@@ -148,7 +147,7 @@ export async function getJoinOption(
   guest: KnownGuest | null = null,
 ): Promise<JoinOption | null> {
   const now = new Date()
-  if (!event.hasTime || !isMeetingTime(event, now)) return null
+  if (!isMeetingTime(event, now)) return null
   const member = actor.kind === 'member' && guest?.by !== 'rsvp-link' ? actor : null
   if (member && (isOrganizer(actor) || event.moderates)) {
     const url = meetingUrlOf(await db().event.findUniqueOrThrow({ where: { id: event.id } }))

@@ -29,9 +29,9 @@ export function checkReschedule(
   return ok(null)
 }
 
-/** Whether an event that has begun is moved to after its planned end. A short delay doesn't count as postponing. */
-export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
-  return before.startsAt <= now && now < after.startsAt && before.endsAt <= after.startsAt
+/** Whether an event is moved to a future time after its planned end. A short delay doesn't count as postponing. */
+export function isPostponed(before: { endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
+  return now < after.startsAt && before.endsAt <= after.startsAt
 }
 
 const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })

@@ -68,7 +68,7 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
       'For each board: the name you joined with, when you joined, when you were last there, whether you opened it, took part or moderated, and whether and when you were removed.',
     ),
     columns: [
-      ...['name', 'joinedAt', 'seenAt', 'listed', 'attended', 'moderates', 'removedAt', 'hidden'].map(
+      ...['name', 'joinedAt', 'seenAt', 'listed', 'attended', 'attendedEarly', 'moderates', 'removedAt', 'hidden'].map(
         (column) => `Participant.${column}`,
       ),
     ],

@@ -134,6 +134,7 @@ export async function readBoardParticipations(tx: Tx, personId: string) {
       seenAt: true,
       listed: true,
       attended: true,
+      attendedEarly: true,
       moderates: true,
       done: true,
       handAt: true,

@@ -1,7 +1,7 @@
 import { boardCommand } from '#lib/board/model/schema'
-import type { Board } from '#lib/board/model/state'
+import type { Board, Meeting } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry-over'
-import { readBoard } from '#lib/board/store/read'
+import { readBoard, type StoredBoard } from '#lib/board/store/read'
 import { type CommandLogEntry, createBoardIfMissing, saveBoard } from '#lib/board/store/write'
 import { CommandBatch } from '#lib/board/write/command-batch'
 import type { Tx } from '#lib/db/client'
@@ -25,6 +25,7 @@ export function runCommandAs(
 /** A new board with a simulated clock, so that a past meeting can be run in memory and saved in one step. */
 export class SimulatedBoard {
   readonly #id: string
+  readonly #meeting: Meeting
   readonly #before: Board
   readonly #entries: CommandLogEntry[] = []
   #board: Board
@@ -36,10 +37,11 @@ export class SimulatedBoard {
     await createBoardIfMissing(tx, eventId, true)
     const found = await readBoard(tx, eventId)
     if (!found) throw new Error('A sample event got no board.')
-    return new SimulatedBoard(eventId, found.board, at.getTime())
+    return new SimulatedBoard(eventId, found, at.getTime())
   }
 
-  private constructor(id: string, board: Board, now: number) {
+  private constructor(id: string, { board, meeting }: StoredBoard, now: number) {
+    this.#meeting = meeting
     this.#id = id
     this.#before = board
     // Override the site's board settings, which could refuse the sample's commands.
@@ -59,7 +61,11 @@ export class SimulatedBoard {
 
   /** Runs a command like `runCommandAs`, at the simulated time. */
   run(member: Member, command: object): string {
-    const batch = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
+    const batch = new CommandBatch(
+      this.#id,
+      { board: this.#board, status: 'published', now: this.#now, meeting: this.#meeting },
+      new Map(),
+    )
     batch.setSources(this.#sources)
     const id = runCommandAs(batch, member, command)
     this.#board = batch.board

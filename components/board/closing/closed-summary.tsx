@@ -6,12 +6,14 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
+import { useTimeHasCome } from '#components/board/stage/use-time-has-come.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { elapsedMinutesOf } from '#components/ui/topic-time-ring.tsx'
+import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
@@ -26,9 +28,11 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const people = useBoard((state) => state.view.counts.people)
   const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
   const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
-  const { pageTime, practice } = useBoardLive()
+  const { practice } = useBoardLive()
   const askedForAll = use(AllTopicsContext)
-  const isEarly = !practice && pageTime < Date.parse(event.startsAt)
+  const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
+  const closedInMeeting = useBoard(({ view }) => view.closedAt !== null && meetingHasOpened(event, view.closedAt))
+  const isEarly = !practice && !hasStarted && !(closedInMeeting && discussed.length > 0)
   const wasHeld = !isEarly || discussed.length > 0
   const next = wasHeld ? event.next : null
   const minutes = elapsedMinutesOf(discussed.map(({ spentMs: ms, table }) => ({ ms, table })))

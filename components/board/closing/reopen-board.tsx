@@ -1,9 +1,10 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { useTimeHasCome } from '#components/board/stage/use-time-has-come.ts'
 import { t } from '#lib/translation/t'
 
 /**
@@ -11,7 +12,7 @@ import { t } from '#lib/translation/t'
  * @param until - the event's planned end, only if notes are published. Until then, a hint says they stay published.
  */
 export function ReopenBoardButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
-  const { pageTime } = useBoardLive()
+  const hasEnded = useTimeHasCome(until ? Date.parse(until) : 0)
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)
   if (!may) return null
   return (
@@ -25,7 +26,7 @@ export function ReopenBoardButton({ className, until }: { className?: string; un
       >
         {t('Reopen the board')}
       </CommandButton>
-      {until && pageTime < Date.parse(until) ? (
+      {until && !hasEnded ? (
         <p className="mt-2 text-fine text-muted">
           {t('The notes stay published, but the event is on again and takes RSVPs.')}
         </p>

@@ -4,7 +4,7 @@ import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import type { BoardServer } from './board-api-client.ts'
 import type { Refusal } from './command-outbox.ts'
-import { isEventInProgress } from './meeting-time.ts'
+import { isMeetingUnderway } from './meeting-time.ts'
 import type { BoardStore } from './store.ts'
 
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
@@ -17,7 +17,7 @@ const justJoinedRefusal = perLanguage(() => ({
 
 const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re signed out. Sign in and try again.') }))
 
-/** A margin for clock error, so that the join request does not reach the server before the event has started. */
+/** A margin for clock error, so that the join request does not reach the server before the meeting has opened. */
 const clockSlackMs = 2_000
 
 export function createBoardAutoJoiner(
@@ -39,13 +39,12 @@ export function createBoardAutoJoiner(
   }
 
   /**
-   * Puts the member on the board's list of people once the event has started, by sending another join request. Only
+   * Puts the member on the board's list of people once the meeting has opened, by sending another join request. Only
    * boards under the Chatham House Rule need this: their list leaves out members who have only proposed a topic.
    */
   async function addToPeopleList(): Promise<void> {
     const { view, me, meeting } = store.get()
-    const hasStarted =
-      view.stage === 'running' || (view.stage === 'before' && isEventInProgress(meeting, now() - clockSlackMs, 0))
+    const hasStarted = isMeetingUnderway(view, meeting, now() - clockSlackMs)
     if (askedForList || !view.settings.chathamHouse || !hasStarted || !me || me.removed) return
     if (view.people.some(({ id }) => id === me.id)) return
     askedForList = true
@@ -65,7 +64,7 @@ export function createBoardAutoJoiner(
     if (!name || joinsLeft === 0 || !me) return
     if (joined) return addToPeopleList()
     if (joining) return
-    const waits = view.stage === 'before' && !viewer.moderator && !isEventInProgress(meeting, now())
+    const waits = view.stage === 'before' && !viewer.moderator && !isMeetingUnderway(view, meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })

@@ -185,6 +185,7 @@ export function createBoardLive(
         // `presence`.
         gap.close(store.server().view)
         clock.tick()
+        store.checkUnderway()
         break
       case 'beat':
         clock.checkDrift((frame as Frames['beat']).now)

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
+import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 import { useCurrentMinute } from './use-countdown.ts'
@@ -32,7 +33,7 @@ export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: str
   if (until === null || stage === 'closed') return null
   const starts = Date.parse(event.startsAt)
   const time = (instant: number) => formatTime(new Date(instant), event.timeZone, hourCycle)
-  if (stage === 'before')
+  if (stage === 'before' || !meetingHasOpened(event, now))
     return starts > now && starts - now < showStartWithinMs ? t('Starts {time}', { time: time(starts) }) : null
   const left = Math.ceil((until - now) / 60_000)
   if (left <= 0) return t('Ended {time}', { time: time(until) })

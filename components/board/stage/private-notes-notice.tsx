@@ -3,14 +3,16 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { meetingHasEnded } from '#lib/board/model/state'
+import { occasionOf } from '#lib/board/rules/meeting-time'
 import { t } from '#lib/translation/t'
+import { useCurrentMinute } from './use-countdown.ts'
 
 /** Shown instead of private notes to someone who has not taken part. "Join the discussion" reveals the notes. */
 export function PrivateNotesNotice(): ReactNode {
-  const { takePart, clock } = useBoardLive()
+  const { takePart } = useBoardLive()
+  const now = useCurrentMinute()
   const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))
-  const isOn = useBoard(({ meeting }) => meeting && !meetingHasEnded(meeting, clock.now()))
+  const isOn = useBoard(({ view, meeting }) => meeting !== null && occasionOf(view, meeting, now) !== null)
   const [error, setError] = useState('')
 
   async function join(as: string): Promise<void> {

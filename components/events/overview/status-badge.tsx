@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { t } from '#lib/translation/t'
 
 type Props = {
@@ -11,6 +12,6 @@ type Props = {
 export function StatusBadge({ event, now }: Props): ReactNode {
   if (event.status === 'cancelled') return <Badge tone="no">{t('Canceled')}</Badge>
   if (event.status === 'draft') return <Badge>{t('Draft')}</Badge>
-  const live = event.hasTime && new Date(event.startsAt) <= now && now < new Date(event.overAt)
+  const live = isMeetingTime(event, now)
   return live ? <Badge tone="now">{t('Live now')}</Badge> : <Badge tone="yes">{t('Published')}</Badge>
 }

@@ -36,6 +36,7 @@ import {
   setTakeaway,
 } from './after-meeting.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
+import { markAttended } from './attendance.ts'
 import { buildSituationForRuleChecks } from './build-rule-inputs.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
@@ -45,7 +46,6 @@ import {
   checkBecomeActingModerator,
   joinParticipant,
   linkGuestToMember,
-  markAttended,
   markBoardOpened,
   renameParticipant,
   SYSTEM_COMMANDS,
@@ -163,7 +163,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'join':
       return joinParticipant(board, command, at)
     case 'attend':
-      return ok(markAttended(board, command.participantId, at))
+      return ok(markAttended(board, command.participantId, command.occasion, at))
     case 'list':
       return ok(markBoardOpened(board, command.participantId, at))
     case 'moderator-back':

@@ -12,6 +12,7 @@ import {
   type Settings,
 } from '#lib/board/model/state'
 import { hasRoomForGuest } from '#lib/board/rules/limits'
+import type { Occasion } from '#lib/board/rules/meeting-time'
 import { ok, type Result } from '#lib/result'
 
 /** Commands that only the site sends. In them, `hidden` means that an organizer has hidden the person's name. */
@@ -24,7 +25,8 @@ export type SystemCommand =
   | { type: 'clear-attendance'; id: Id }
   | JoinCommand
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
-  | { type: 'attend' | 'list'; id: Id; participantId: Id }
+  | { type: 'attend'; id: Id; participantId: Id; occasion: Occasion }
+  | { type: 'list'; id: Id; participantId: Id }
   | { type: 'hide-name' | 'restore-name'; id: Id; participantId: Id }
   | { type: 'rename'; id: Id; participantId: Id; name: string }
   | { type: 'forget'; id: Id; participantIds: readonly Id[]; words: boolean; copies?: readonly Id[] }
@@ -87,13 +89,6 @@ export function joinParticipant(
     at,
   }
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
-}
-
-/** Marks a participant as having attended, if not yet marked. The caller must check that the meeting is in progress. */
-export function markAttended(board: Board, participantId: Id, at: Instant): BoardEvent[] {
-  const known = board.participants.get(participantId)
-  const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
-  return isNew ? [{ type: 'attended', participantId, at }] : []
 }
 
 /** Records that a participant has opened the board, unless that is already recorded. */

@@ -157,10 +157,20 @@ export function evolve(board: Board, event: BoardEvent): Board {
     }
     case 'attended':
       return withParticipant(board, event.participantId, { attended: true })
+    case 'attended-early':
+      return withParticipant(board, event.participantId, { attendedEarly: true })
+    case 'early-attendance-cleared':
+      return {
+        ...board,
+        participants: mapValues(board.participants, (one) =>
+          one.attendedEarly ? { ...one, attendedEarly: false, rating: null } : one,
+        ),
+      }
     case 'attendance-cleared':
       return {
         ...board,
-        participants: mapValues(board.participants, (one) => ({ ...one, attended: false, rating: null })),
+        deputy: null,
+        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED })),
       }
     case 'listed':
       return withParticipant(board, event.participantId, { listed: true })
@@ -246,11 +256,14 @@ function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
   return { ...withTopic(board, id, { authorId: id }), participants: withEntry(board.participants, id, nobody) }
 }
 
+const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as const
+
 const NEW_PARTICIPANT = {
   removedAt: null,
   hidden: false,
   moderates: false,
   attended: false,
+  attendedEarly: false,
   listed: false,
   done: false,
   handAt: null,
@@ -292,13 +305,18 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
   const gone = withParticipant(board, guestId, {
     ...RESET_ON_LEAVING,
     name: '',
-    rating: null,
-    attended: false,
+    ...NOT_ATTENDED,
     removedAt: at,
   })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
-  const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
-  const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
+  const either = (field: 'attended' | 'attendedEarly' | 'listed') =>
+    [memberId, guestId].some((id) => board.participants.get(id)?.[field])
+  const both = withParticipant(gone, memberId, {
+    rating,
+    attended: either('attended'),
+    attendedEarly: either('attendedEarly'),
+    listed: either('listed'),
+  })
   const joined = isFinal && !takesBallot ? withoutSpeakerAndDeputy(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined

@@ -1,6 +1,7 @@
 import { MODERATOR_AWAY_MS, MODERATOR_LONG_AWAY_MS } from '#lib/board/decide/people'
 import { diffMaps } from '#lib/board/model/immutable-maps'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
+import { occasionOf } from '#lib/board/rules/meeting-time'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/stream-position'
@@ -192,13 +193,12 @@ export class Room {
     return this.live.meeting === null || meetingHasEnded(this.live.meeting, serverNow())
   }
 
-  /** True if the board is open, and it is in the discussion phase or within the event's hours. */
+  /** True if the board is open, and it is in the discussion phase or it is the meeting's time. */
   #isMeetingInProgress(): boolean {
     const { board, meeting, status } = this.live
     if (!board || board.stage === 'closed' || status === 'cancelled') return false
     if (board.phase === 'discussing') return true
-    const now = serverNow()
-    return meeting !== null && now >= Date.parse(meeting.startsAt) && now < Date.parse(meeting.endsAt)
+    return meeting !== null && occasionOf(board, meeting, serverNow()) !== null
   }
 
   #pulseFrame(continues: boolean): Uint8Array {

@@ -19,7 +19,7 @@ type PlainEvent =
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
-  | { type: 'attended' | 'listed'; participantId: Id }
+  | { type: 'attended' | 'attended-early' | 'listed'; participantId: Id }
   | { type: 'participant-removed'; participantId: Id }
   | { type: 'participant-forgotten'; participantId: Id }
   | { type: 'participant-readmitted'; participantId: Id }
@@ -43,7 +43,7 @@ type PlainEvent =
   | { type: 'voted'; topicId: Id; participantId: Id }
   | { type: 'unvoted'; topicId: Id; participantId: Id }
   | { type: 'done-set'; participantId: Id; done: boolean }
-  | { type: 'ballots-renewed' | 'votes-sealed' | 'attendance-cleared' }
+  | { type: 'ballots-renewed' | 'votes-sealed' | 'attendance-cleared' | 'early-attendance-cleared' }
   | { type: 'paper-voters-set'; count: number }
   | { type: 'paper-votes-set'; topicId: Id; votes: number }
   | { type: 'clock-started'; clock: PhaseClock }

@@ -141,6 +141,8 @@ export type Participant = {
   moderates: boolean
   /** The participant joined or used the board during the meeting. `tookPart` in rules/policy.ts also counts check-ins. */
   attended: boolean
+  /** They did so in a discussion before the meeting. That shows them its notes, but puts them in no count. */
+  attendedEarly: boolean
   /**
    * Whether the participant has opened the board. Under the Chatham House Rule, only those who have are listed. The
    * others can only have joined by proposing a topic, so listing them would reveal them as authors.

@@ -4,11 +4,14 @@ import type { Privacy, Settings, Stage } from '#lib/board/model/state'
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
 
 /** A person's attendance at a meeting: whether they were checked in, and their participant on its board, if any. */
-export type Attendee = { checkedIn: boolean; participant: { removedAt: number | null; attended: boolean } | null }
+export type Attendee = {
+  checkedIn: boolean
+  participant: { removedAt: number | null; attended: boolean; attendedEarly?: boolean } | null
+}
 
-/** Whether someone was checked in at a meeting, or joined or used its board during it. */
+/** Whether someone was checked in at a meeting, or joined or used its board during it or an early discussion. */
 export function tookPart({ checkedIn, participant }: Attendee): boolean {
-  return checkedIn || participant?.attended === true
+  return checkedIn || participant?.attended === true || participant?.attendedEarly === true
 }
 
 export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {

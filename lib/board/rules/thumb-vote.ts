@@ -17,10 +17,11 @@ export function countedIdsForThumbVote(board: Board, timeboxId: Id, room: readon
 
 /**
  * The 5 in “3 of 5 voted”: everyone who has voted, plus the counted people who haven't and are still at the table.
- * A vote that has closed, or that has no list of counted people, keeps its stored number.
+ * A vote that has closed keeps its stored number. So does one without a list of counted people, unless more have voted.
  */
 export function headCountOf({ participants, topics }: Board, round: Round): number {
-  if (round.closedAt !== null || round.countedIds.length === 0) return round.headCount
+  if (round.closedAt !== null) return round.headCount
+  if (round.countedIds.length === 0) return Math.max(round.headCount, round.thumbs.size)
   const table = tableNumberOf(topics.get(round.topicId))
   const missing = round.countedIds.filter((id) => {
     const person = participants.get(id)

@@ -6,6 +6,7 @@ import {
   type Meeting,
   meetingHasEnded,
 } from '#lib/board/model/state'
+import type { MeetingTimes } from '#lib/board/rules/meeting-time'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -26,8 +27,6 @@ export type StoredBoard = {
   board: Board
   status: EventStatus
   now: Instant
-  /** The event's start has passed. */
-  started: boolean
   /** The meeting has ended (see `meetingHasEnded`). */
   over: boolean
   joinCode: string | null
@@ -89,7 +88,7 @@ export async function findEventByJoinCode(
   return board?.event ?? null
 }
 
-type LockedVersion = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
+type LockedVersion = Pick<StoredBoard, 'status' | 'now'> & { meeting: MeetingTimes; version: number; repeats: boolean }
 
 /**
  * Locks a board without waiting. Returns null if the board is locked or missing. Otherwise returns its version, the
@@ -98,8 +97,9 @@ type LockedVersion = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & 
  */
 export async function tryLockBoard(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
   const rows = await tx.$queryRaw<LockedVersion[]>`
-    ${prepared} SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
-      e."endsAt" <= clock_timestamp() OR ${hasNotes} AS "over",
+    ${prepared} SELECT b."version", e."status"::text AS "status",
+      json_build_object('startsAt', e."startsAt", 'endsAt', e."endsAt", 'hasTime', e."startTime" IS NOT NULL,
+        'hasNotes', ${hasNotes}) AS "meeting",
       (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "now",
       EXISTS (SELECT 1 FROM "BoardCommand"
         WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])) AS "repeats"
@@ -156,12 +156,10 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
   const found = rows[0]?.found
   if (!found) return null
   const { status, now, joinCode, meeting, revision } = found
-  const started = Date.parse(meeting.startsAt) <= now
   return {
     board: boardFromRows(found),
     status,
     now,
-    started,
     over: meetingHasEnded(meeting, now),
     joinCode,
     meeting,
@@ -240,16 +238,17 @@ export async function readConnectedParticipantIds(tx: Tx, boardId: Id, here: rea
 }
 
 /**
- * The participants who count for the quorum of a thumb vote: those who attended, are connected to this process
- * (`here`), or had the board open at any time since half an hour before the meeting.
- * An open connection is not required, because most phones in a room are asleep. People who only voted days ago don't
- * count.
+ * The participants who count for the quorum of a thumb vote. Those connected to this process (`here`) always do.
+ * Online, so do those who had the board open in the last minute: the others have left. In a room most phones are asleep,
+ * so everyone counts who took part, or had the board open since half an hour before the start.
  */
 export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
-    WHERE p."boardId" = ${boardId}::uuid AND (p."attended" OR p."id" = ANY(${here}::uuid[])
-      OR greatest(p."seenAt", p."joinedAt") > least(e."startsAt", clock_timestamp()) - interval '30 minutes')`
+    WHERE p."boardId" = ${boardId}::uuid AND (p."id" = ANY(${here}::uuid[]) OR CASE WHEN e."mode" = 'online'
+      THEN greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
+      ELSE p."attended" OR p."attendedEarly"
+        OR greatest(p."seenAt", p."joinedAt") > least(e."startsAt", clock_timestamp()) - interval '30 minutes' END)`
   return rows.map(({ id }) => id)
 }
 

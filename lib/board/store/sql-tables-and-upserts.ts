@@ -53,6 +53,7 @@ export const participantTable: SqlTable<Participant> = {
     hidden: 'boolean',
     moderates: 'boolean',
     attended: 'boolean',
+    attendedEarly: 'boolean',
     listed: 'boolean',
     done: 'boolean',
     handAt: 'timestamptz',

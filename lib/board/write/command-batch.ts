@@ -1,6 +1,7 @@
+import { clearEarlyAttendance, markAttended } from '#lib/board/decide/attendance'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
-import { findGuestToMerge, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
+import { findGuestToMerge, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/guest-cookie'
 import { withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
@@ -11,9 +12,11 @@ import {
   findParticipantByPersonId,
   type Id,
   type Instant,
+  meetingHasEnded,
   type Participant,
 } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry-over'
+import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#lib/board/rules/meeting-time'
 import { isPrivate, moderatesThisBoard, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'
@@ -41,7 +44,7 @@ import {
 type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
 /** A board as it was read while its row was locked. */
-export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
+export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & { meeting: MeetingTimes }
 
 /** Decides a batch of commands in memory, one after the other, on a locked board. store/write.ts saves the result. */
 export class CommandBatch {
@@ -52,6 +55,9 @@ export class CommandBatch {
   readonly #extraFacts: ExtraFacts
   readonly #status: EventStatus
   readonly #now: Instant
+  readonly #meeting: MeetingTimes
+  /** Join has opened. `#started` follows at the event's start time. */
+  readonly #opened: boolean
   readonly #started: boolean
   readonly #over: boolean
   readonly #known: Map<Id, AcceptedCommand>
@@ -61,7 +67,7 @@ export class CommandBatch {
   /** `known` has the commands that earlier batches accepted. `extraFacts` has only what this batch's commands need. */
   constructor(
     boardId: Id,
-    { board, status, now, started = false, over = false }: LockedBoard,
+    { board, status, now, meeting }: LockedBoard,
     known: ReadonlyMap<Id, AcceptedCommand>,
     extraFacts: ExtraFacts = {},
   ) {
@@ -71,8 +77,10 @@ export class CommandBatch {
     this.#board = board
     this.#status = status
     this.#now = now
-    this.#started = started
-    this.#over = over
+    this.#meeting = meeting
+    this.#opened = meetingHasOpened(meeting, now)
+    this.#started = Date.parse(meeting.startsAt) <= now
+    this.#over = meetingHasEnded(meeting, now)
     this.#known = new Map(known)
   }
 
@@ -174,8 +182,8 @@ export class CommandBatch {
     const { name, code, watching = false } = request
     // `watching` means that the page joined automatically. Before the meeting it does so only when a member starts to
     // write a topic, so showing that member in the list of people would reveal them as an author.
-    const listed = !watching || this.#isMeetingInProgress() || who?.moderator === true
-    if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isMeetingInProgress() })
+    const listed = !watching || this.#occasion() !== null || who?.moderator === true
+    if (here) return this.#joinAgain(here, { listed, attends: !watching })
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
     const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
@@ -184,19 +192,16 @@ export class CommandBatch {
   /** Handles a join by an existing participant. Joining during the meeting marks them as taking part. */
   #joinAgain(here: Participant, { listed, attends }: { listed: boolean; attends: boolean }): Result<Answer> {
     if (here.removedAt !== null) return refuse('removed-from-board')
-    const mark = (type: 'list' | 'attend') => {
-      const command: SystemCommand = { type, id: newId(), participantId: here.id }
-      this.system(command, commandHashOf(command), here.id)
-    }
-    if (listed && !here.listed) mark('list')
-    if (attends && !here.attended) mark('attend')
+    const mark = (command: SystemCommand) => this.system(command, commandHashOf(command), here.id)
+    if (listed && !here.listed) mark({ type: 'list', id: newId(), participantId: here.id })
+    const occasion = attends ? this.#occasion() : null
+    if (occasion && markAttended(this.#board, here.id, occasion, this.#now).length > 0)
+      mark({ type: 'attend', id: newId(), participantId: here.id, occasion })
     return ok(this.#answer(here.id))
   }
 
-  /** Whether the meeting is not over, and either its start time has passed or a moderator started it early. */
-  #isMeetingInProgress(): boolean {
-    const { stage } = this.#board
-    return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
+  #occasion(): Occasion | null {
+    return occasionOf(this.#board, this.#meeting, this.#now)
   }
 
   #decideDueCommand(command: DueCommand): Result<Answer> {
@@ -285,14 +290,14 @@ export class CommandBatch {
     // Counts can be public before the meeting. The first command after the start time also hides them, so that no vote
     // cast during the meeting is ever visible.
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
-    const attended =
-      countsAsAttendance && participantId && this.#isMeetingInProgress() ? markAttended(next, participantId, at) : []
+    const occasion = this.#occasion()
+    const cleared = this.#opened ? clearEarlyAttendance(this.#board, next, at) : []
+    const attended = countsAsAttendance && participantId ? markAttended(next, participantId, occasion, at) : []
     // Voting during the meeting shows the voter in the list of people. That reveals only presence, not authorship.
-    const listed =
-      command.type === 'vote' && participantId && this.#isMeetingInProgress()
-        ? markBoardOpened(next, participantId, at)
-        : []
-    const events = [...decided.value, ...seal, ...attended, ...listed]
+    // While early counts are still public, it would also reveal their vote.
+    const showsVoter = command.type === 'vote' && occasion !== null && (this.#started || next.stage === 'running')
+    const listed = showsVoter && participantId ? markBoardOpened(next, participantId, at) : []
+    const events = [...decided.value, ...seal, ...cleared, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
     const answer = this.#answer(participantId)

@@ -55,7 +55,7 @@ export type Consequences = {
   /** People whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`. */
   invited: readonly Invitee[]
   seats: SeatChanges
-  /** Whether the event is postponed after it began, which resets its attendance. */
+  /** Whether the event is postponed after people arrived, which resets its attendance. */
   clearsAttendance: boolean
   /** Whether the change publishes or restores an upcoming event. The regulars of its series then get their seats. */
   becomesOpen: boolean

@@ -39,9 +39,9 @@ const boardAttendance = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a
 const attendanceByCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
 
-/** SQL: whether anyone is recorded as having attended event `e`, or has rated it on the board. */
+/** SQL: whether anyone is recorded as having attended event `e` or an early discussion, or has rated it on the board. */
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
-  OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."rating" IS NOT NULL)))`
+  OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."attendedEarly" OR a."rating" IS NOT NULL)))`
 
 const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${countsTowardAttendance}

@@ -1,6 +1,5 @@
 import { visitor } from '#lib/auth/actor'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
-import { isMeetingTime } from '#lib/events/api-meeting-links'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -11,6 +10,7 @@ import {
 import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { findEventBySlug } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'

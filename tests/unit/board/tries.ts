@@ -192,6 +192,7 @@ function chosenFor(
     case 'change-name':
       return { type, id, name: word }
     case 'attend':
+      return { type, id, participantId, occasion: 'meeting' }
     case 'list':
     case 'hide-name':
     case 'restore-name':

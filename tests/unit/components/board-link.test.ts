@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest'
 import { boardLinkLabel } from '#components/events/board-link.tsx'
 
-const board = { stage: 'before', proposing: true, voting: true, topics: [{}] } as const
+const board = { stage: 'before', live: false, proposing: true, voting: true, topics: [{}] } as const
 
 it.each([
   ['Propose a topic', null],
   ['Propose a topic', { ...board, topics: [] }],
   ['Propose a topic', { ...board, voting: false }],
   ['Vote on topics', board],
-  ['Join the board', { ...board, stage: 'running' }],
+  ['Vote on topics', { ...board, stage: 'running' }],
+  ['Join the board', { ...board, live: true }],
   ['See the topics', { ...board, stage: 'closed' }],
   ['See the topics', { ...board, proposing: false, voting: false }],
 ] as const)('says “%s” for the board %j', (act, state) => expect(boardLinkLabel(state)).toBe(act))

@@ -86,7 +86,7 @@ it('says who came to a past event, or else counts its RSVPs', () => {
 
 it('fills free places with topics of earlier events, while the board takes them', () => {
   const waiting = ['Clocks', 'Queues', 'Locks'].map((title) => ({ id: title, title }))
-  const open: TopicsView = { stage: 'before', proposing: true, voting: true, secret: 0, topics: [] }
+  const open: TopicsView = { stage: 'before', live: false, proposing: true, voting: true, secret: 0, topics: [] }
   const shown = (board: TopicsView | null, past = false) =>
     text(createElement(TopicsSoFar, { board, slug: 'chat', past, waiting, most: 3 }))
   const topics = (...titles: string[]) => titles.map((title) => ({ id: title, title, votes: 0, mine: false }))

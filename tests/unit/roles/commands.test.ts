@@ -64,7 +64,8 @@ class Table {
 
   #ledger(): CommandBatch {
     this.#now += 1_000
-    return new CommandBatch(boardId, { board: this.board, status: 'published', now: this.#now }, new Map())
+    const meeting = { startsAt: '2999-01-01T18:00Z', endsAt: '2999-01-01T19:00Z', hasTime: true }
+    return new CommandBatch(boardId, { board: this.board, status: 'published', now: this.#now, meeting }, new Map())
   }
 }
 

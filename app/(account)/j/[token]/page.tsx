@@ -4,6 +4,7 @@ import { brokenLinkPage } from '#app/guard'
 import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { JoinOnlineMeetingCard } from '#components/events/join-online-meeting-card.tsx'
+import { RefreshAtStartAndEnd } from '#components/events/refresh-at-start-and-end.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
@@ -25,6 +26,9 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
   return (
     <Page width="narrow">
+      {barrier === 'event-canceled' ? null : (
+        <RefreshAtStartAndEnd event={{ ...link, status: 'published', hasTime: true }} />
+      )}
       <PageHeader kicker={t('Join online')} title={title} />
       <DateTimeRow
         event={{ startsAt, endsAt, timeZone, hasTime: true }}

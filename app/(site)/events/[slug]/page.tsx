@@ -41,6 +41,7 @@ import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { eventDescriptionExcerptOf, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
@@ -143,7 +144,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       : await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
   const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation-cookie' })
-  const live = !over && board?.stage === 'running'
+  const live = isMeetingTime(found, new Date()) || board?.live
   const card: RsvpCardProps = {
     event,
     board,

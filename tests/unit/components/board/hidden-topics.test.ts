@@ -41,7 +41,7 @@ it('never says that there are no topics while others have some', () => {
   expect(read('ana', false, without)).toContain('You haven’t proposed a topic yet. What should we talk about?')
   expect(read('ana', false, aBoard({ topicsHidden: true }))).toContain('No topics yet.')
   const onPage = (secret: number) => {
-    const topics: TopicsView = { stage: 'before', proposing: true, voting: false, topics: [], secret }
+    const topics: TopicsView = { stage: 'before', live: false, proposing: true, voting: false, topics: [], secret }
     return wordsOf(renderToStaticMarkup(createElement(TopicsSoFar, { board: topics, slug: 'may', past: false })))
   }
   expect(onPage(1)).toContain('1 topic so far. You’ll see it when voting starts.')

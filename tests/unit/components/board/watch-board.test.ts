@@ -219,5 +219,11 @@ it.each([
 ] as const)('a board in the stage %s, %i minutes into its hour, is a meeting: %s', (stage, minute, underway) => {
   const [startsAt, endsAt] = [new Date(noon).toISOString(), new Date(noon + minutes(60)).toISOString()]
   const meeting = { title: 'Tea', startsAt, endsAt, hasTime: true, timeZone: 'UTC' }
-  expect(isMeetingUnderway({ stage }, meeting, noon + minutes(minute))).toBe(underway)
+  expect(
+    isMeetingUnderway(
+      { stage, phase: stage === 'running' ? 'discussing' : 'collecting' },
+      meeting,
+      noon + minutes(minute),
+    ),
+  ).toBe(underway)
 })

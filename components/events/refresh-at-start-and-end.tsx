@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react'
+import { isMeetingTime, nextMeetingChangeAt } from '#lib/events/rules-meeting-time'
+import type { EventView } from '#lib/events/view'
+import { EventTimeWatcher } from './event-time-watcher.tsx'
+
+type Props = { event: Pick<EventView, 'slug' | 'status' | 'startsAt' | 'overAt' | 'hasTime'> }
+
+/** Loads the page's data again when the event's meeting opens, and when it is over. */
+export function RefreshAtStartAndEnd({ event }: Props): ReactNode {
+  const now = new Date()
+  const changesAt = nextMeetingChangeAt(event, now)
+  if (!changesAt) return null
+
+  return (
+    <EventTimeWatcher
+      slug={event.slug}
+      overAt={event.overAt}
+      dueInMs={+changesAt - +now}
+      live={isMeetingTime(event, now)}
+    />
+  )
+}

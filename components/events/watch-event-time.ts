@@ -1,0 +1,47 @@
+import type { EventView } from '#lib/events/view'
+import { paths } from '#lib/paths'
+
+/**
+ * A published event as its page was rendered. `dueInMs` is how long until its meeting opens or ends: a duration, since
+ * the device's clock may be wrong.
+ */
+export type WatchedEvent = { slug: string; overAt: string; dueInMs: number; live: boolean }
+
+const checkIntervalMs = 15_000
+
+/**
+ * Calls `refresh` once the page is out of date. Closing the board ends an event early, so during the meeting a visible
+ * tab also asks the server. Returns a function that stops watching.
+ */
+export function watchEventTime({ slug, overAt, dueInMs, live }: WatchedEvent, refresh: () => void): () => void {
+  const dueAt = Date.now() + dueInMs
+  let checkAt = live ? Math.min(dueAt, Date.now() + checkIntervalMs) : dueAt
+  let stopped = false
+
+  async function check(): Promise<void> {
+    const now = Date.now()
+    const isDue = now >= dueAt
+    if (now < checkAt || (!isDue && document.visibilityState === 'hidden')) return
+    checkAt = isDue ? now + checkIntervalMs : Math.min(dueAt, now + checkIntervalMs)
+
+    // Ask even if the time has come: a refresh without a connection would replace the page with the browser's error.
+    const event = await fetchEvent(slug)
+    if (event && !stopped && (isDue || event.overAt !== overAt || event.status !== 'published')) refresh()
+  }
+
+  // One long timeout would be late after the device has slept.
+  const timer = setInterval(() => void check(), 1_000)
+  return () => {
+    stopped = true
+    clearInterval(timer)
+  }
+}
+
+async function fetchEvent(slug: string): Promise<EventView | null> {
+  try {
+    const response = await fetch(paths.api.event(slug), { cache: 'no-store' })
+    return response.ok ? await response.json() : null
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,24 @@
+// The one definition of when people meet, for the server and the browser.
+
+/** In ms: how long before the start of an event its meeting opens. */
+const opensEarlyMs = 15 * 60_000
+
+type Time = Date | string | number
+export type EventTimes = { status: string; startsAt: Time; overAt: Time; hasTime?: boolean }
+
+/** When Join opens, and with it the meeting. An event that has only a date doesn't open early. */
+export function meetingOpensAt({ startsAt, hasTime = true }: Pick<EventTimes, 'startsAt' | 'hasTime'>): Date {
+  return new Date(+new Date(startsAt) - (hasTime ? opensEarlyMs : 0))
+}
+
+/** Whether an event is live: from the moment that Join opens until it is over. Never if it has only a date. */
+export function isMeetingTime(event: EventTimes, now: Date): boolean {
+  if (event.status !== 'published' || event.hasTime === false) return false
+  return meetingOpensAt(event) <= now && now < new Date(event.overAt)
+}
+
+/** The next time at which `isMeetingTime` changes; null if it won't. */
+export function nextMeetingChangeAt(event: EventTimes, now: Date): Date | null {
+  if (event.status !== 'published' || event.hasTime === false) return null
+  return [meetingOpensAt(event), new Date(event.overAt)].find((time) => now < time) ?? null
+}
