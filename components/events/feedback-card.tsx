@@ -18,7 +18,8 @@ type Props = { token: string; link: FeedbackLink; draft: Draft | null }
 
 /** Asks a guest to rate the event, and offers emails about the next ones. Plain forms, which work without JavaScript. */
 export function FeedbackCard({ token, link, draft }: Props): ReactNode {
-  const { rating, comment, subscribed, email, next } = link
+  const { hasRating, hasComment, rating, comment, subscribed, email, next } = link
+  const isCommentHidden = hasComment && comment === null
   const address = <strong className="wrap-anywhere">{email}</strong>
   return (
     <div className="grid gap-6">
@@ -27,8 +28,15 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
         <h2 id="rate" className="text-title">
           {t('Was the hour worth your time?')}
         </h2>
-        {rating ? (
-          <Notice tone="success" title={t('Thank you. You gave it {rating} out of 5.', { rating })}>
+        {hasRating ? (
+          <Notice
+            tone="success"
+            title={
+              rating
+                ? t('Thank you. You gave it {rating} out of 5.', { rating })
+                : t('Thank you. Your rating is saved.')
+            }
+          >
             {t('You can still change it.')}
           </Notice>
         ) : null}
@@ -53,9 +61,10 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
           </p>
         </form>
         <p className="text-fine text-muted">{t('We don’t show who gave which rating.')}</p>
-        {rating ? (
+        {hasRating || hasComment ? (
           <form method="post" action={paths.api.feedback(token)} className="grid gap-4">
             <input type="hidden" name="action" value="comment" />
+            <input type="hidden" name="ifBlank" value={isCommentHidden ? 'keep' : 'delete'} />
             <TextArea
               name="comment"
               label={t('Anything to add?')}
@@ -66,7 +75,15 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
               defaultValue={draft?.values.comment ?? comment ?? ''}
               errors={draft?.failure.fields?.comment}
             />
-            {comment && !draft ? <Notice tone="success" title={t('Your comment is saved.')} /> : null}
+            {hasComment && !draft ? (
+              <Notice tone="success" title={t('Your comment is saved.')}>
+                {isCommentHidden
+                  ? tRich('<link>Sign in</link> to read it, or write a new one to replace it.', {
+                      link: <TextLink href={paths.signIn(paths.feedback(token))} />,
+                    })
+                  : null}
+              </Notice>
+            ) : null}
             <SubmitButton wide variant="secondary">
               {t('Save comment')}
             </SubmitButton>
@@ -80,7 +97,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
         {next ? (
           <>
             <p>{t('We meet again on {date}.', { date: next.when })}</p>
-            <ButtonLink href={paths.event(next.slug)} variant={rating ? 'secondary' : 'primary'} wide>
+            <ButtonLink href={paths.event(next.slug)} variant={hasRating ? 'secondary' : 'primary'} wide>
               {t('See the next event')}
             </ButtonLink>
           </>

@@ -15,7 +15,14 @@ export const feedbackBody = z.discriminatedUnion('action', [
       .min(1, { error: ratingError })
       .max(5, { error: ratingError }),
   }),
-  z.object({ action: z.literal('comment'), comment: prose(tField('The comment'), 1000) }),
+  z.object({
+    action: z.literal('comment'),
+    comment: prose(tField('The comment'), 1000),
+    ifBlank: z
+      .enum(['delete', 'keep'])
+      .optional()
+      .describe('What a blank comment does to the saved one. The default is `delete`.'),
+  }),
   z
     .object({ action: z.literal('subscribe') })
     .describe('Subscribes to future events. The link proves the email address, so no confirmation is needed.'),

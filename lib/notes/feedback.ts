@@ -1,4 +1,4 @@
-import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { guestIdFromCookie } from '#lib/board/guest-cookie'
 import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
@@ -26,6 +26,9 @@ export type FeedbackLink = {
   title: string
   slug: string
   email: string
+  hasRating: boolean
+  hasComment: boolean
+  /** The rating and the comment are null unless their author is signed in, because the email gets forwarded. */
   rating: number | null
   comment: string | null
   subscribed: boolean
@@ -50,12 +53,16 @@ export async function getFeedbackPageData(actor: Actor, text: string): Promise<F
   const { event, person } = rsvp
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   const { hourCycle } = await getSite(actor)
+  const rating = rsvp.rating ?? (await findBoardRating(event.id, person.id))
+  const isAuthor = isOwnEmail(actor, person.email)
   return {
     title: event.title,
     slug: event.slug,
     email: person.email,
-    rating: rsvp.rating ?? (await findBoardRating(event.id, person.id)),
-    comment: rsvp.comment,
+    hasRating: rating !== null,
+    hasComment: rsvp.comment !== null,
+    rating: isAuthor ? rating : null,
+    comment: isAuthor ? rsvp.comment : null,
     subscribed: (await findActiveSubscriptionId(db(), person.email)) !== null,
     next: next && { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) },
   }
@@ -85,13 +92,21 @@ export async function submitFeedback(
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return personBlockedError()
+
+    // If the email's owner took part as themselves, a guest in this browser may be someone to whom they forwarded it.
     const guestId = guestIdFromCookie(cookies, rsvp.eventId)
-    if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)
+    if (guestId && !(await tookPartAsThemselves(tx, rsvp))) await linkRsvpToParticipant(tx, rsvp.id, guestId)
+
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
-    else if (act.action === 'comment') await saveFeedbackComment(tx, rsvp.id, act.comment)
-    else await subscribeConfirmedEmail(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
+    else if (act.action === 'subscribe')
+      await subscribeConfirmedEmail(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
+    else if (act.comment || act.ifBlank !== 'keep') await saveFeedbackComment(tx, rsvp.id, act.comment)
     return ok(null)
   })
+}
+
+async function tookPartAsThemselves(tx: Tx, { eventId, personId }: Guest): Promise<boolean> {
+  return (await tx.participant.count({ where: { boardId: eventId, personId, attended: true } })) > 0
 }
 
 /**

@@ -81,7 +81,7 @@ it('thanks people who came without a seat', async () => {
   const link = tokenIn(mail, 'feedback')
   valued(await submitFeedback(link, { action: 'rate', value: 5 }))
   valued(await submitFeedback(link, { action: 'subscribe' }))
-  expect(await getFeedbackPageData(visitor, link)).toMatchObject({ rating: 5, subscribed: true })
+  expect(await getFeedbackPageData(visitor, link)).toMatchObject({ hasRating: true, subscribed: true })
 })
 
 it('waits for the next publication if the notes are unpublished before it goes out', async () => {
@@ -117,18 +117,41 @@ it('takes a rating and a subscription from the buttons behind its link', async (
   await deliver()
   const tokenOf = async (name: string) => tokenIn((await mailbox(`${name}@example.org`))[0], 'feedback')
   const ana = await tokenOf('ana')
-  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ title: 'Clocks', rating: null, subscribed: false })
+  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({
+    title: 'Clocks',
+    hasRating: false,
+    subscribed: false,
+  })
   expect(await getEventRatings(visitor, event.id)).toBeNull()
   for (const value of [2, 4]) valued(await submitFeedback(ana, { action: 'rate', value }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
-  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ rating: 4, subscribed: true })
+  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ hasRating: true, subscribed: true })
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 1, values: null })
   for (const name of ['bo', 'cy']) valued(await submitFeedback(await tokenOf(name), { action: 'rate', value: 5 }))
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })
   const forged = ana.replace(/^[^.]+/, newId())
   expect(codeOf(await submitFeedback(forged, { action: 'rate', value: 1 }))).toBe('bad-link')
   expect(await getFeedbackPageData(visitor, forged)).toBeNull()
+})
+
+it('shows a rating and a comment only to their signed-in author, and keeps one when the other is saved', async () => {
+  const { olga, event } = await aPastEvent(['Ana'])
+  await publish(olga, event)
+  await emailNotesToGuests(event.id)
+  await deliver()
+  const link = tokenIn((await mailbox('ana@example.org'))[0], 'feedback')
+  valued(await submitFeedback(link, { action: 'comment', comment: 'More cake.' }))
+  valued(await submitFeedback(link, { action: 'rate', value: 1 }))
+  valued(await submitFeedback(link, { action: 'comment', comment: '', ifBlank: 'keep' }))
+
+  const hidden = { rating: null, comment: null, hasRating: true, hasComment: true }
+  for (const reader of [visitor, olga]) expect(await getFeedbackPageData(reader, link)).toMatchObject(hidden)
+  const ana = { ...olga, ...(await db().person.findUniqueOrThrow({ where: { email: 'ana@example.org' } })) }
+  expect(await getFeedbackPageData(ana, link)).toMatchObject({ rating: 1, comment: 'More cake.' })
+
+  valued(await submitFeedback(link, { action: 'comment', comment: '' }))
+  expect(await getFeedbackPageData(ana, link)).toMatchObject({ rating: 1, hasComment: false })
 })
 
 it('names the next published date, with a button that saves a seat for those who have none', async () => {
