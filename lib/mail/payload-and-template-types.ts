@@ -38,8 +38,11 @@ export type MailPayloads = {
    * “No” in a calendar reply, which came from an address other than theirs and could be forged.
    */
   'rsvp-link': { eventId: string; declined?: true }
-  /** `added` means that an organizer put the recipient on the guest list. */
-  'rsvp-confirmed': { rsvpId: string; sequence: number; regular?: true; added?: true }
+  /**
+   * `added` means that an organizer put the recipient on the guest list. With `remindsOf`, the email replaces the
+   * reminder a week before that start (an ISO string).
+   */
+  'rsvp-confirmed': { rsvpId: string; sequence: number; regular?: true; added?: true; remindsOf?: string }
   /**
    * Tells a guest that they are on the waitlist. `lost` says whether a change to the event cost them a seat or an
    * offered seat. With `sequence`, the email also removes the event from their calendar.

@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { listEventOrganizerEmails } from '#lib/events/organizers/store'
 import { noSuchEvent } from '#lib/events/rules'
+import { sendDueCalendarInvitationsOf } from '#lib/events/series/commands-regulars'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
@@ -101,6 +102,7 @@ async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string): Promis
 
 /** Runs the job `announce-event`. Progress is saved with each batch of emails, so a restarted job repeats none. */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
+  await sendDueCalendarInvitationsOf(eventId)
   while (await queueAnnouncementMailBatch(eventId));
 }
 

@@ -55,6 +55,10 @@ const needsNotice = Prisma.sql`(${sendsAt} <= clock_timestamp() + interval '2 da
   AND (e."inviteNoticeAt" IS NULL OR e."inviteNoticeAt" < ${sendsAt} - interval '3 days')
   AND ${rsvpsCloseAt} > clock_timestamp() + interval '6 hours')`
 
+/** SQL: whether the invitation to event `e` has gone out, or would have if there were anyone to invite. */
+export const hasInvitationTimeCome: Prisma.Sql = Prisma.sql`(
+  EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id") OR ${sendsAt} <= clock_timestamp())`
+
 /** Upcoming published events that were not announced, soonest first: all, those of a series, or just one. */
 export async function listUnannouncedEvents(
   tx: Tx,

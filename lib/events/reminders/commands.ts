@@ -16,9 +16,10 @@ import { findRoleHoldersToRemind } from './store-role-holders.ts'
 
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function sendDueInvitationsAndReminders(): Promise<void> {
+  // First, since telling the organizers can delay an invitation, and the regulars' emails with it.
+  await startAllDueAnnouncements()
   await sendDueCalendarInvitations()
   await updateOrganizerCalendars()
-  await startAllDueAnnouncements()
   for (const reminder of reminders) {
     while ((await remindGuestBatch(reminder)) === mailBatchSize);
     while ((await remindRoleHolderBatch(reminder)) === mailBatchSize);

@@ -44,6 +44,13 @@ const isReminded = (reminder: Reminder) =>
 export const isStillComing = Prisma.sql`(r."keptAt" IS NOT NULL AND r."status" = 'going'
   AND (r."dayReminder" IS NULL OR ${isReminded('day')}))`
 
+/** SQL: whether email `m`, which confirmed a seat at event `e`, makes this reminder needless. */
+function replacesReminder(reminder: Reminder): Prisma.Sql {
+  const isRecent = Prisma.sql`m."createdAt" > e."startsAt" - ${sqlInterval(reminderTimes[reminder].from + recentSeatMs[reminder])}`
+  if (reminder !== 'week') return isRecent
+  return Prisma.sql`(${isRecent} OR (m."payload"->>'remindsOf')::timestamptz > e."startsAt" - ${sqlInterval(resendAfterDelayMs.week)})`
+}
+
 /**
  * Marks guests who are due a reminder as reminded, and returns them. It skips rows that another worker has locked, so
  * no one is reminded twice. The day-before reminder asks “Still coming?”, so it clears any earlier answer.
@@ -65,7 +72,7 @@ export async function markDueGuestsReminded(
          AND NOT EXISTS (
            SELECT 1 FROM "OutgoingMail" m
             WHERE m."recipient" = p."email" AND m."kind" IN ('rsvp-confirmed', 'rsvp-seated')
-              AND m."createdAt" > e."startsAt" - ${sqlInterval(from + recentSeatMs[reminder])} AND m."payload"->>'rsvpId' = r."id"::text)
+              AND ${replacesReminder(reminder)} AND m."payload"->>'rsvpId' = r."id"::text)
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r SKIP LOCKED)
     UPDATE "Rsvp" r SET ${sent} = due."startsAt"${reminder === 'day' ? Prisma.sql`, "keptAt" = NULL` : Prisma.empty} FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`

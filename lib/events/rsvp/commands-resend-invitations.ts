@@ -28,7 +28,7 @@ async function resendInvitationToNewEmail(tx: Tx, eventId: string, person: Perso
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)
   if (seats?.event.status !== 'published' || !rsvp || (await wasRsvpEmailSentTo(tx, to, rsvp))) return
-  // A series regular who wasn't emailed yet needs no new link: their first email comes shortly before the event.
+  // A series regular who wasn't emailed yet needs no new link: their first email is still to come.
   if (rsvp.invitationDue && rsvp.sequence < 0) return
   const rsvpId = rsvp.id
   const state = guestState(rsvp, person)

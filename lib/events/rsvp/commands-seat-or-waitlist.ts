@@ -41,7 +41,7 @@ type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
 
 /**
  * Why the guest gets a seat, for their email: they are a series `regular`, or an organizer `added` them. `later` delays
- * that email until shortly before the event.
+ * that email until the event's invitation goes out.
  */
 type SeatReason = { regular?: true; later?: true; added?: true }
 

@@ -1,5 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { roleHolderUpdateMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-change-mail-texts'
 import { guestState } from '#lib/events/guests/rules'
@@ -25,8 +26,9 @@ import { formatDeadline, seatsOpenedUpText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
 import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
-import { renderMail } from '#lib/mail/render-html-and-text'
+import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { readUnsentMails } from '#lib/mail/store-unsent'
+import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
@@ -47,10 +49,10 @@ type Kinds =
 /** The emails that confirm a seat. They can include questions to the guest. */
 type SeatMailKind = 'rsvp-confirmed' | 'rsvp-seated'
 
-const regularText = () =>
-  t(
-    'You asked us to count you in for every event of this series. Invitations to later ones come a week before each. You can turn that off in your settings.',
-  )
+const regularBlock = (): MailBlock => ({
+  text: t('You asked us to count you in for every event of this series.'),
+  links: [{ label: t('Change that in your settings'), url: `${env().siteUrl}${paths.settings()}#series` }],
+})
 
 const lostSeatTexts = perLanguage(() => ({
   seat: t('We’re sorry: there aren’t enough seats for everyone now, so you’re on the waitlist.'),
@@ -176,7 +178,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
         ...(added ? [{ text: t('An organizer added you to this event.') }] : []),
         changed || restored ? { news: [news, ...(changes?.details ?? [])] } : { text: news },
         ...(rsvp.plusOnes > 0 ? [{ text: t('You need {count} seats together.', { count: 1 + rsvp.plusOnes }) }] : []),
-        ...(regular ? [{ text: regularText() }] : []),
+        ...(regular ? [regularBlock()] : []),
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         { link: { label: t('View or cancel your RSVP'), url: manageRsvpUrl(rsvp) } },
@@ -270,7 +272,7 @@ export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTempla
         to,
         sequence,
         t('Your seat is saved'),
-        () => [regular ? regularText() : saved],
+        () => [regular ? regularBlock() : saved],
         ask,
       )
     },

@@ -1,6 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-seat-or-waitlist'
 import { nextCalendarSequence, noSuchSeries } from '#lib/events/rules'
 import { setCalendarSequences } from '#lib/events/seats/store-rsvps'
@@ -49,7 +48,7 @@ export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void
 
 /**
  * The job `seat-regulars`: seats or waitlists each regular without an RSVP. It commits after each person, so it can
- * resume if interrupted. Their emails wait until shortly before the event, unless it is the series' next one.
+ * resume if interrupted. Their emails wait for the event's invitation, unless it is the series' next one.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
   for (const personId of await store.listRegularsWithoutRsvp(eventId)) await seatRegular(eventId, personId)
@@ -70,24 +69,30 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
   })
 }
 
-/** Sends series regulars their delayed invitations a week before the event, in place of a reminder. Idempotent. */
+/** Sends the delayed invitations that are due, in place of the reminder a week before. Idempotent. */
 export async function sendDueCalendarInvitations(): Promise<void> {
-  for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
-    await transaction(async (tx) => {
-      const seats = await lockSeats(tx, eventId)
-      if (seats?.event.status !== 'published') return
-      const due = (await store.dequeueDueInvitations(tx, eventId)).map((rsvp) => ({
-        ...rsvp,
-        why: rsvp.sequence < 0 ? ({ regular: true } as const) : {},
-        sequence: rsvp.status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,
-      }))
-      await setCalendarSequences(tx, due)
-      const mails = due.map(
-        ({ id: rsvpId, person: { email: to }, status, sequence, why }): UnlimitedMail =>
-          status === 'going'
-            ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, ...why } }
-            : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...why } },
-      )
-      await enqueueMails(tx, mails, { bulk: true })
-    })
+  for (const eventId of await store.listEventsWithDueInvitations()) await sendDueCalendarInvitationsOf(eventId)
+}
+
+export async function sendDueCalendarInvitationsOf(eventId: string): Promise<void> {
+  await transaction(async (tx) => {
+    const seats = await lockSeats(tx, eventId)
+    if (seats?.event.status !== 'published') return
+
+    const due = (await store.dequeueDueInvitations(tx, eventId)).map((rsvp) => ({
+      ...rsvp,
+      why: rsvp.sequence < 0 ? ({ regular: true } as const) : {},
+      sequence: rsvp.status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,
+    }))
+    await setCalendarSequences(tx, due)
+
+    const remindsOf = seats.event.startsAt.toISOString()
+    const mails = due.map(
+      ({ id: rsvpId, person: { email: to }, status, sequence, why }): UnlimitedMail =>
+        status === 'going'
+          ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, remindsOf, ...why } }
+          : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...why } },
+    )
+    await enqueueMails(tx, mails, { bulk: true })
+  })
 }

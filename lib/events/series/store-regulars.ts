@@ -1,5 +1,8 @@
 import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { hasInvitationTimeCome } from '#lib/events/announcements/store'
+import { reminderTimes } from '#lib/events/reminders/rules'
 import { sqlInterval } from '#lib/events/reminders/store'
 import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
@@ -64,19 +67,29 @@ export async function listSeriesForMember(personId: string): Promise<Listed[]> {
      ORDER BY ${alphabeticalSql('s."title"')}, s."id" LIMIT 100`
 }
 
-/** The ids of events that start within this many ms and have guests whose invitation was delayed. */
-export async function listEventsWithDueInvitations(within: number): Promise<string[]> {
+/**
+ * SQL: whether the delayed email of RSVP `r` is due. That is a week before event `e`. A regular's first email comes
+ * with the subscribers' invitation, if that is earlier.
+ */
+const isInvitationDue = Prisma.sql`r."invitationDue" AND r."status" <> 'cancelled'
+  AND (e."startsAt" <= clock_timestamp() + ${sqlInterval(reminderTimes.week.from)}
+       OR r."sequence" < 0 AND ${hasInvitationTimeCome})`
+
+/** The ids of events with guests whose delayed invitation is due. */
+export async function listEventsWithDueInvitations(): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${sqlInterval(within)}
-       AND EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."invitationDue" AND r."status" <> 'cancelled')`
+     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
+       AND EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND ${isInvitationDue})`
   return rows.map(({ id }) => id)
 }
 
-/** Clears `invitationDue` on an event's RSVPs, and returns those to be invited. The caller must lock the Event row. */
+/** Clears `invitationDue` on an event's RSVPs that are due, and returns them. The caller must lock the Event row. */
 export async function dequeueDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
+  const due = await tx.$queryRaw<{ id: string }[]>`
+    SELECT r."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" WHERE e."id" = ${eventId}::uuid AND ${isInvitationDue}`
   return tx.rsvp.updateManyAndReturn({
-    where: { eventId, invitationDue: true, status: { not: 'cancelled' } },
+    where: { id: { in: due.map(({ id }) => id) } },
     data: { invitationDue: false },
     include: { person: { select: { email: true } } },
   })

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { announceEvent } from '#lib/events/announcements/commands'
 import { publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block-person'
 import { getEvent, getSeriesForRegularSignup } from '#lib/events/queries'
@@ -11,9 +12,11 @@ import { createSeries } from '#lib/events/series/commands'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-create-events'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { newId } from '#lib/ids'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { aMember, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { jobs } from '#tests/support/mails'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { aMember, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
+import { jobs, mailbox } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
 
 const eventsOf = (seriesId: string) => db().event.findMany({ where: { seriesId }, orderBy: { startsAt: 'asc' } })
@@ -152,4 +155,45 @@ it('leaves no broken rows when a person, an event or a series is deleted', async
   await db().series.deleteMany()
   expect(await db().seriesRegular.count()).toBe(0)
   expect(await db().event.findMany()).toMatchObject([{ seriesId: null, status: 'published' }])
+})
+
+/** A regular with a seat in 20 days, who hasn't had its email. */
+async function aRegularWithALaterSeat() {
+  const { olga, id } = await aSeries({ ahead: '2' })
+  const ana = await aMember('Ana')
+  valued(await setOwnRegularStatus(ana, id, 'on'))
+  await runDueJobs()
+  const eventId = (await eventsOf(id))[1]?.id ?? ''
+  const update = (data: object) => db().event.update({ where: { id: eventId }, data })
+  await update({ title: 'Later', capacity: 9, startsAt: fromNow(20 * day), endsAt: fromNow(20 * day + hour) })
+  const mails = async () => {
+    await runDueJobs()
+    return (await mailbox(ana.email)).filter(({ subject }) => subject.endsWith('Later'))
+  }
+  return { olga, eventId, update, mails }
+}
+
+it('emails a regular when the invitation goes out, in place of the reminder a week before', async () => {
+  const { olga, eventId, update, mails } = await aRegularWithALaterSeat()
+  valued(await setOwnSubscription(await aMember('Bo'), 'on'))
+  valued(await announceEvent(olga, eventId))
+  expect(await mails()).toMatchObject([
+    { subject: 'Your seat is saved: Later', text: expect.stringContaining('/settings#series') },
+  ])
+
+  await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-14 * day) } })
+  await update({ startsAt: fromNow(6 * day), endsAt: fromNow(6 * day + hour) })
+  await sendDueInvitationsAndReminders()
+  expect(await mails()).toHaveLength(1)
+})
+
+it('emails a regular on the invitation’s day if there is no one else to invite, unless it is held', async () => {
+  const { update, mails } = await aRegularWithALaterSeat()
+  const counts = []
+  for (const change of [{ inviteDays: 14 }, { inviteDays: 21, inviteHeld: true }, { inviteHeld: false }]) {
+    await update(change)
+    await sendDueInvitationsAndReminders()
+    counts.push((await mails()).length)
+  }
+  expect(counts).toEqual([0, 0, 1])
 })
