@@ -4,6 +4,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SentForm } from '#lib/http/handler/form-drafts'
 import { t } from '#lib/translation/t'
+import { EmailLimitNote } from './email-limit-note.tsx'
 
 type Props = {
   /** The URL of the local mailbox; null in production. */
@@ -45,6 +46,7 @@ export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props
           link: <TextLink href={again} />,
         })}
       </p>
+      <EmailLimitNote />
     </div>
   )
 }

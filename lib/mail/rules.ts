@@ -2,6 +2,9 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { MailKind } from './payload-and-template-types.ts'
 
+/** How many emails an address gets under each `MailLimit`. */
+export const maxMailsPerHour = 3
+
 /** The links in these emails sign someone in or confirm an address. They are never resent; people request new ones. */
 export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 

@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { isSignInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
-import type { Person } from '#lib/db/generated/client'
+import type { Person, SignInRequest } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
@@ -124,7 +124,7 @@ async function applyRoleChange(tx: Tx, actor: Member, person: Person, role: Pers
 
 /**
  * Sends a sign-in email, without revealing whether the address has an account. The email's link works in any browser,
- * but its code works only in `browser`.
+ * but its code works only in `browser`. Earlier emails keep working.
  * @param known - whether this browser has signed in with this address before; if so, a separate rate limit applies
  */
 export async function requestSignIn(
@@ -143,35 +143,47 @@ export async function requestSignIn(
       payload: { requestId: id },
       limit: known ? 'sign-in-known' : 'sign-in',
     })
-    // If the hourly limit dropped the new email, keep the previous sign-in request open, so that its code still works.
+
+    // If the hourly limit dropped the new email, lead to the previous request, whose code was sent.
     const last = await store.findLatestSignInRequestId(tx, { email, browser, except: id, now })
-    const activeRequestId = (dropped && last) || id
-    await store.endSignInRequests(tx, { email, browser, except: activeRequestId, now })
-    return ok({ requestId: activeRequestId })
+    if (!dropped || !last) return ok({ requestId: id })
+
+    await store.endSignInRequest(tx, id, now)
+    return ok({ requestId: last })
   })
 }
 
 export type SignedIn = { sessionId: string; email: string; to: string }
 
-/** Signs in with the code from an email. Works only in the browser that requested the email. */
+/**
+ * Signs in with the code from any email that this browser requested for the address, since they may arrive in any
+ * order. A wrong code counts against all of them, so that no code faces more than `signInTries` guesses.
+ */
 export async function signInByCode(
   attempt: { request: string; code: string; name?: string | undefined },
   browser: string,
   userAgent: string,
 ): Promise<Result<SignedIn>> {
+  const asked = await store.findSignInRequest(attempt.request)
+  if (asked?.browser !== browser) return signInRequestEndedError()
+
   return transaction(async (tx) => {
-    const request = await store.lockSignInRequest(tx, attempt.request)
+    const requests = await store.lockSignInRequestsOfBrowser(tx, asked)
     const now = await readDatabaseTime(tx)
-    if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
-    // Reject even the right code if the rate limit dropped its email. Each sign-in request allows a few guesses, so an
-    // attacker could otherwise keep guessing by making requests beyond the limit.
-    const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
-    if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
-      await store.recordWrongCode(tx, request.id)
-      return wrongSignInCodeError(signInTries - request.tries - 1)
-    }
-    return finishSignIn(tx, request, attempt.name, userAgent, now)
+    const open = requests.filter((request) => isSignInRequestOpen(request, now))
+    for (const request of open)
+      if (await isSentCodeOf(tx, request, attempt.code))
+        return finishSignIn(tx, { ...request, returnTo: asked.returnTo }, attempt.name, userAgent, now)
+
+    for (const { id } of open) await store.recordWrongCode(tx, id)
+    return wrongSignInCodeError(Math.max(0, ...open.map(({ tries }) => signInTries - tries - 1)))
   })
+}
+
+/** A code whose email the limit dropped is wrong. Otherwise, requests beyond the limit would allow more guesses. */
+async function isSentCodeOf(tx: Tx, { id, email }: SignInRequest, code: string): Promise<boolean> {
+  const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: email, payload: { requestId: id } })
+  return isSignInCodeFor(id, code) && !unsent
 }
 
 /**

@@ -9,6 +9,7 @@ import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { moveSubscription } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { moveContactEmail } from '#lib/site/store'
 import { t } from '#lib/translation/t'
 import {
   type AddressSide,
@@ -23,7 +24,7 @@ import {
 import { deleteOtherSessions, deleteSessions, lockPerson } from './store.ts'
 
 /**
- * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
+ * Starts a change of the actor's email address, or sends its emails again. Nothing changes until the old and the
  * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account.
  * With `oldIsGone`, the change applies three days after the new address confirms, unless the old one refuses.
  */
@@ -43,7 +44,6 @@ export async function requestAddressChange(
     const allowed = oldIsGone ? await checkMayChangeWithoutOldMailbox(tx, person, actor.sessionId) : ok(null)
     if (!allowed.ok) return allowed
     const now = await readDatabaseTime(tx)
-    await endOpenEmailChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + (oldIsGone ? objectionMs : addressChangeHours * 3_600_000))
     const { sessionId } = actor
     const wanted = {
@@ -54,8 +54,11 @@ export async function requestAddressChange(
       expiresAt,
       oldIsGone,
     }
-    const changeId = await createAddressChange(tx, wanted)
-    const mail = { payload: { changeId }, limit: 'address' } as const
+    const change = await startOrRenewEmailChange(tx, wanted, now)
+    // The three days to object are running, so another email would promise too many.
+    if (oldIsGone && change.newConfirmedAt) return ok(null)
+
+    const mail = { payload: { changeId: change.id }, limit: 'address' } as const
     const { dropped } = await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
     // Refuse if the rate limit dropped the email to the old address, since its owner would have no chance to object.
     if (dropped && oldIsGone)
@@ -188,7 +191,9 @@ async function applyEmailChangeAnswer(
 
 async function applyEmailChange(tx: Tx, change: AddressChange, now: Date): Promise<void> {
   const { personId } = change
+  await moveContactEmail(tx, change, now)
   await replaceEmailAddress(tx, change)
+  await endLinksOfOldAddress(tx, change, now)
   await endOpenEmailChanges(tx, personId, now)
   await deleteOtherSessions(tx, personId, change.sessionId)
   await enqueueJob(tx, 'renew-invitations', { personId })
@@ -196,20 +201,23 @@ async function applyEmailChange(tx: Tx, change: AddressChange, now: Date): Promi
   await enqueueMail(tx, { kind: 'address-changed', to: change.oldEmail, payload: { changeId: change.id } })
 }
 
-async function createAddressChange(
+/** Asking for the same change again keeps its links and answers. Asking for another one ends the earlier one. */
+async function startOrRenewEmailChange(
   tx: Tx,
-  change: {
-    personId: string
-    sessionId: string
-    oldEmail: string
-    newEmail: string
-    expiresAt: Date
-    oldIsGone: boolean
-  },
-): Promise<string> {
-  const id = newId()
-  await tx.addressChange.create({ data: { id, ...change } })
-  return id
+  wanted: Pick<AddressChange, 'personId' | 'sessionId' | 'oldEmail' | 'newEmail' | 'expiresAt' | 'oldIsGone'>,
+  now: Date,
+): Promise<AddressChange> {
+  const { sessionId, expiresAt, ...same } = wanted
+  // Without the old mailbox, the session is the proof, and a refusal ends it. So another session starts over.
+  const where = { ...same, ...(same.oldIsGone && { sessionId }), endedAt: null, expiresAt: { gt: now } }
+  const earlier = await tx.addressChange.findFirst({ where })
+  if (earlier) {
+    const data = { sessionId, expiresAt: new Date(Math.max(+earlier.expiresAt, +expiresAt)) }
+    return tx.addressChange.update({ where: { id: earlier.id }, data })
+  }
+
+  await endOpenEmailChanges(tx, wanted.personId, now)
+  return tx.addressChange.create({ data: { id: newId(), ...wanted } })
 }
 
 async function endOpenEmailChanges(tx: Tx, personId: string, now: Date): Promise<number> {
@@ -267,6 +275,21 @@ async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void>
   await moveModeratorInvitations(tx, change)
 }
 
+/**
+ * Ends the links that replacing the address leaves working: those to join or take a seat, and those that confirm a
+ * request. Links to unsubscribe keep working.
+ */
+async function endLinksOfOldAddress(tx: Tx, { personId, oldEmail: email }: AddressChange, now: Date): Promise<void> {
+  await tx.rsvp.updateMany({ where: { personId }, data: { generation: { increment: 1 } } })
+  await tx.signInRequest.updateMany({ where: { email, endedAt: null }, data: { endedAt: now } })
+  await tx.subscriptionRequest.deleteMany({ where: { email } })
+
+  const unconfirmed = { where: { email, confirmedAt: null } }
+  await tx.rsvpRequest.deleteMany(unconfirmed)
+  await tx.notesRequest.deleteMany(unconfirmed)
+  await tx.offer.deleteMany(unconfirmed)
+}
+
 /** Moves moderator invitations to the new email address. If an event invited both addresses, one invitation remains. */
 async function moveModeratorInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
   await tx.$executeRaw`
@@ -275,7 +298,7 @@ async function moveModeratorInvitations(tx: Tx, { oldEmail, newEmail }: AddressC
   await tx.moderatorInvitation.deleteMany({ where: { email: oldEmail } })
 }
 
-/** Whether an RSVP's current invitation or waitlist email was sent to this address, or is queued for it. */
+/** Whether an RSVP's current invitation or waitlist email is queued for this address, or was sent since the change to it. */
 export async function wasRsvpEmailSentTo(
   tx: Tx,
   email: string,
@@ -286,5 +309,8 @@ export async function wasRsvpEmailSentTo(
       ? { payload: { path: ['sequence'], equals: rsvp.sequence } }
       : { kind: { in: ['rsvp-waitlisted', 'seat-offered'] } }
   const where = { recipient: email, droppedAt: null, payload: { path: ['rsvpId'], equals: rsvp.id }, AND: current }
-  return (await tx.outgoingMail.count({ where })) > 0
+  const applied = { newEmail: email, oldConfirmedAt: { not: null }, newConfirmedAt: { not: null } }
+  const change = await tx.addressChange.findFirst({ where: applied, orderBy: { endedAt: 'desc' } })
+  const hasCurrentLinks = [{ sentAt: null }, { sentAt: { gte: change?.endedAt ?? new Date(0) } }]
+  return (await tx.outgoingMail.count({ where: { ...where, OR: hasCurrentLinks } })) > 0
 }

@@ -107,6 +107,9 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
             community: isolateBidi(site.name),
           }),
         },
+        ...(site.contactEmail === change.oldEmail
+          ? [{ text: t('It also becomes the site’s contact address, which everyone can see.') }]
+          : []),
         { link: { label: t('Review and confirm'), url: addressLink(change, 'new') } },
         { small: t('This link works for 24 hours. Not you? Ignore this email, and nothing changes.') },
       ],
@@ -143,7 +146,11 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       site,
       [
         { text: t('Your account has a new email address. You can’t sign in with this one anymore.') },
-        { text: t('Links in earlier emails to this address no longer work, and other browsers were signed out.') },
+        {
+          text: t(
+            'Links in earlier emails to this address no longer work, except to unsubscribe. Other browsers were signed out.',
+          ),
+        },
         {
           small: site.contactEmail
             ? t('Not you? Please write to {email} right away.', { email: site.contactEmail })

@@ -159,6 +159,16 @@ export async function endSignInRequests(
   await tx.signInRequest.updateMany({ where: others, data: { endedAt: now } })
 }
 
+/** A browser's unused sign-in requests for an email address, locked until commit. */
+export async function lockSignInRequestsOfBrowser(
+  tx: Tx,
+  { email, browser }: Pick<SignInRequest, 'email' | 'browser'>,
+): Promise<SignInRequest[]> {
+  return tx.$queryRaw`
+    SELECT * FROM "SignInRequest" WHERE "email" = ${email} AND "browser" = ${browser} AND "endedAt" IS NULL
+     ORDER BY "id" FOR NO KEY UPDATE`
+}
+
 /** The sign-in request, locked until commit. */
 export async function lockSignInRequest(tx: Tx, id: string): Promise<SignInRequest | null> {
   await tx.$queryRaw`SELECT "id" FROM "SignInRequest" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`

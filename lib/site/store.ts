@@ -97,6 +97,16 @@ export async function saveHostAndContact(
   await tx.site.update({ where: { id: siteId }, data: { ...row, updatedAt: now, revision: { increment: 1 } } })
 }
 
+/** Replaces the site's contact address, if it is `oldEmail`. */
+export async function moveContactEmail(
+  tx: Tx,
+  { oldEmail, newEmail }: { oldEmail: string; newEmail: string },
+  now: Date,
+): Promise<void> {
+  const data = { contactEmail: newEmail, updatedAt: now, revision: { increment: 1 } }
+  await tx.site.updateMany({ where: { contactEmail: oldEmail }, data })
+}
+
 /** Creates the site’s settings. Returns false if there are some already. */
 export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 'name' | 'stage'>): Promise<boolean> {
   // A new site sends fewer reminders for events without a limit on seats. Older sites keep theirs.

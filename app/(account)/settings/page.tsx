@@ -74,7 +74,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       </Section>
       <Section title={t('Email address')} id="address">
         {waiting ? (
-          <PendingEmailChange change={waiting} cancel={callOffAddress} />
+          <PendingEmailChange change={waiting} ask={askForAddress} cancel={callOffAddress} />
         ) : (
           <EmailChangeForm action={askForAddress} />
         )}

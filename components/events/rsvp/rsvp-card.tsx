@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
+import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
@@ -159,7 +160,10 @@ function RsvpCardBody({
   return (
     <div className="grid gap-4">
       {sent === 'other' ? (
-        <Notice title={t('We’ve emailed them a link.')}>{t('Their RSVP isn’t final until they confirm it.')}</Notice>
+        <Notice title={t('We’ve emailed them a link.')}>
+          <p>{t('Their RSVP isn’t final until they confirm it.')}</p>
+          <EmailLimitNote />
+        </Notice>
       ) : null}
       {later ? (
         <Notice tone="warning" title={t('Nothing changed.')}>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { PageHeader } from '#components/layout/page.tsx'
+import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -23,7 +24,7 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
     <>
       <PageHeader title={title} lead={lead} />
       {link.state === 'open' || link.state === 'waiting' ? (
-        <Card tone="act">
+        <Card tone="act" className="grid gap-4">
           <form method="post" action={paths.api.addressChange()} className="flex flex-wrap gap-3">
             <input type="hidden" name="token" value={token} />
             {link.state === 'open' ? (
@@ -35,6 +36,7 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
               {mayObject ? t('Stop the change') : link.state === 'open' ? t('No') : t('Cancel the change')}
             </SubmitButton>
           </form>
+          {link.state === 'waiting' && !link.oldIsGone ? <EmailLimitNote /> : null}
         </Card>
       ) : null}
     </>

@@ -1,14 +1,17 @@
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { PendingAddressChange as Waiting } from '#lib/people/view'
 import { t } from '#lib/translation/t'
+import { ResendEmailChangeForm } from './resend-email-change-form.tsx'
 
-type Props = { change: Waiting; cancel: () => Promise<void> }
+type Props = { change: Waiting; ask: FormAction; cancel: () => Promise<void> }
 
-/** A pending change of email address, with a button to cancel it. */
-export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNode {
+/** A pending change of email address, with buttons to send its emails again or cancel it. */
+export function PendingEmailChange({ change, ask, cancel: callOff }: Props): ReactNode {
   return (
     <div className="grid max-w-[36rem] gap-5">
       <Notice title={nextStepText(change)}>
@@ -20,6 +23,12 @@ export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNod
             : t('The links we emailed you work for 24 hours. Nothing changes until then.')}
         </p>
       </Notice>
+      {change.oldIsGone && change.newAgreed ? null : (
+        <>
+          <EmailLimitNote />
+          <ResendEmailChangeForm change={change} action={ask} />
+        </>
+      )}
       <form action={callOff}>
         <SubmitButton variant="secondary">{t('Cancel the change')}</SubmitButton>
       </form>

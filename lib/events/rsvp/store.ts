@@ -125,6 +125,7 @@ export async function hasPrivilegedRole(tx: Tx, { id, role }: Pick<Person, 'id' 
 export type RsvpLink = {
   eventId: string
   email: string
+  /** What the link is signed with. A request's link keeps 0, even if it is confirmed into an older RSVP. */
   generation: number
   rsvp: Rsvp | null
   request: RsvpRequest | null
@@ -142,10 +143,11 @@ export async function findRsvpLink(tx: Tx, id: string): Promise<RsvpLink | null>
   const rsvp = rsvpId === null ? null : await tx.rsvp.findUnique({ where: { id: rsvpId }, include })
   const endsAt = request?.endsAt ?? rsvp?.event.endsAt
   if (!endsAt) return null
+
   return {
     eventId: request?.eventId ?? rsvp?.eventId ?? '',
     email: request?.email ?? rsvp?.person.email ?? '',
-    generation: rsvp?.generation ?? 0,
+    generation: rsvp?.id === id ? rsvp.generation : 0,
     rsvp,
     request,
     person: rsvp?.person ?? null,

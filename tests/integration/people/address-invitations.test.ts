@@ -1,15 +1,18 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { findSeatOfMeetingLink } from '#lib/events/meeting-links'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-resend-invitations'
 import { newId } from '#lib/ids'
+import { seedEmptySite } from '#lib/sample/seed'
 import { changeAddress } from '#tests/support/change-address'
 import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
+import { aMember, anEvent, aRequest, codeOf, fromNow, hour, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { mailbox, tokenIn } from '#tests/support/mails'
+import { actByRsvpLink } from '#tests/support/rsvp-link'
 
 const moved = 'new@example.org'
 const rsvpMails = async () => (await mailbox(moved)).filter(({ text }) => text.includes('/rsvp/'))
@@ -78,4 +81,56 @@ it('lets the first email to a regular wait until the event is near', async () =>
   await changeAddress(ana, moved)
   await runDueJobs()
   expect(await rsvpMails()).toEqual([])
+})
+
+it('ends the old link to join, and sends one that works', async () => {
+  const [ana, event] = [await aMember('Ana'), await anEvent({ mode: 'online', joinUrl: 'https://meet.example.org/a' })]
+  const seatIn = async (to: string) =>
+    findSeatOfMeetingLink(
+      tokenIn(
+        (await mailbox(to)).find(({ text }) => text.includes('/j/')),
+        'j',
+      ),
+      event.id,
+    )
+  valued(await rsvpAsMember(ana, event.id))
+  await runDueJobs()
+  await changeAddress(ana, moved)
+  await runDueJobs()
+  expect([await seatIn(ana.email), await seatIn(moved)]).toMatchObject([null, { generation: 1 }])
+})
+
+it('keeps a Confirm link to the new address working after it is pressed', async () => {
+  const [ana, event] = [await aMember('Ana'), await anEvent()]
+  valued(await actByRsvpLink(visitor, (await aRequest(event, ana.email)).link, { action: 'confirm' }, 'a test'))
+  await changeAddress(ana, moved)
+  await runDueJobs()
+  const renewed = tokenIn((await rsvpMails())[0], 'rsvp')
+  const { link } = await aRequest(event, moved)
+  valued(await actByRsvpLink(visitor, link, { action: 'confirm' }, 'a test'))
+  for (const token of [renewed, link]) expect(codeOf(await getRsvpLinkPageData(visitor, token))).toBe('ok')
+  valued(await actByRsvpLink(visitor, link, { action: 'cancel' }, 'a test'))
+})
+
+it('sends a waiting guest a new link when they change back to their first address', async () => {
+  const ana = await aMember('Ana')
+  valued(await rsvpAsMember(ana, (await anEvent({ approves: true })).id))
+  await runDueJobs()
+  await changeAddress(ana, moved)
+  await runDueJobs()
+  await changeAddress({ ...ana, email: moved }, ana.email)
+  await runDueJobs()
+  const mails = (await mailbox(ana.email)).filter(({ text }) => text.includes('/rsvp/'))
+  const pages = await Promise.all(mails.map((mail) => getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp'))))
+  expect(pages.map(codeOf)).toEqual(['ok', 'bad-link'])
+})
+
+it('moves the site’s contact with its owner only', async () => {
+  await seedEmptySite('Tea Club')
+  const olga = await aMember('Olga', 'organizer')
+  await db().site.updateMany({ data: { contactEmail: olga.email } })
+  await changeAddress(await aMember('Ana'), 'other@example.org')
+  expect(await db().site.findFirst()).toMatchObject({ contactEmail: olga.email })
+  await changeAddress(olga, moved)
+  expect(await db().site.findFirst()).toMatchObject({ contactEmail: moved })
 })

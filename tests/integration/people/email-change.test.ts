@@ -154,7 +154,7 @@ it('keeps RSVPs, with links that work', async () => {
   for (const token of [from, to]) valued(await yes(token))
   expect(codeOf(await actByRsvpLink(visitor, link, { action: 'cancel' }, 'a test'))).toBe('bad-link')
   const rsvp = await db().rsvp.findFirstOrThrow()
-  const now = linkOf(event, rsvp.id, next)
+  const now = linkOf(event, rsvp.id, next, 1)
   valued(await actByRsvpLink(visitor, now, { action: 'cancel' }, 'a test'))
   expect((await db().rsvp.findFirstOrThrow()).status).toBe('cancelled')
 })

@@ -79,13 +79,35 @@ it('refuses the code in another browser, without counting it as wrong', async ()
   valued(await byCode(requestId, code))
 })
 
-it('ends the earlier request of the same browser', async () => {
+it('keeps the first link working after a second request', async () => {
   await aPerson('Ana')
-  const old = await asks()
-  const fresh = await asks()
-  expect(codeOf(await byCode(old.requestId, old.code))).toBe('sign-in-ended')
-  expect(codeOf(await byLink(old.token))).toBe('sign-in-ended')
-  valued(await byLink(fresh.token))
+  const [first, second] = [await asks(), await asks()]
+  valued(await byLink(first.token))
+  valued(await byLink(second.token))
+})
+
+it('takes the code of either email on the page of either request, once', async () => {
+  await aPerson('Ana')
+  const [first, second] = [await asks(), await asks(ana, laptop, '/events')]
+  expect(valued(await byCode(second.requestId, first.code)).to).toBe('/events')
+  expect(codeOf(await byCode(second.requestId, first.code))).toBe('wrong-code')
+  valued(await byCode(first.requestId, second.code))
+})
+
+it('compares each code with at most five guesses, however often one asks', async () => {
+  await aPerson('Ana')
+  const first = await asks()
+  for (let attempt = 0; attempt < 3; attempt++) await byCode(first.requestId, 'wrong')
+  const second = await asks()
+  await Promise.all([byCode(first.requestId, 'wrong'), byCode(second.requestId, 'wrong')])
+  expect(codeOf(await byCode(second.requestId, first.code))).toBe('wrong-code')
+  expect(await db().signInRequest.findMany({ orderBy: { tries: 'asc' } })).toMatchObject([{ tries: 3 }, { tries: 5 }])
+  valued(await byCode(second.requestId, second.code))
+})
+
+it('takes no code that was sent for another browser or address', async () => {
+  const [phone, bo, own] = [await asks(ana, 'the phone'), await asks('bo@example.org'), await asks()]
+  for (const { code } of [phone, bo]) expect(codeOf(await byCode(own.requestId, code))).toBe('wrong-code')
 })
 
 it('works for ten minutes', async () => {
@@ -226,11 +248,11 @@ it('has a separate limit for a known browser, so that no stranger can lock a mem
   valued(await byCode(requestId, codeIn(mail)))
 })
 
-it('counts superseded emails toward the limit: a slow queue allows no more codes', async () => {
+it('counts expired emails toward the limit: a slow queue allows no more codes', async () => {
   for (let asked = 0; asked < 3; asked++) valued(await requestSignIn({ email: ana }, laptop))
+  await db().signInRequest.updateMany({ data: { expiresAt: fromNow(-1) } })
   await deliver()
-  expect(await mailbox(ana)).toHaveLength(1)
   valued(await requestSignIn({ email: ana }, laptop))
   await deliver()
-  expect(await mailbox(ana)).toHaveLength(1)
+  expect(await mailbox(ana)).toEqual([])
 })

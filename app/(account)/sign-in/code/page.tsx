@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -80,6 +81,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
             />
           ) : null}
           <SubmitButton wide>{t('Sign in')}</SubmitButton>
+          <EmailLimitNote />
         </form>
       </Card>
       {env().mode === 'local' ? (
