@@ -93,30 +93,62 @@ it('catches up by the database’s clock if this process’s is behind', async (
   expect(accepted(await getBoard(stranger, boardId)).round).toMatchObject({ open: true })
 })
 
-it('counts locked phones for the quorum, but not people who only voted days ago or were removed', async () => {
-  const { boardId, moderator } = await aDiscussion()
-  const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000)
-  await db().event.update({ where: { id: boardId }, data: { startsAt: ago(40) } })
-  const early = { attended: false, joinedAt: ago(3_000) }
-  const people = {
-    'Locked since joining': { joinedAt: ago(35) },
-    'Came early, and locked since': { ...early, seenAt: ago(50) },
-    'Only watches': early,
-    'Voted at home': { ...early, seenAt: ago(3_000) },
-    Removed: {},
-  }
-  const ids: string[] = []
-  for (const [name, data] of Object.entries(people)) {
-    const id = (await aGuest(boardId, name)).guest ?? ''
-    await db().participant.updateMany({ where: { boardId, id }, data })
-    ids.push(id)
-  }
-  accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: ids[4] ?? '' }))
-  await db().participant.updateMany({ where: { boardId, id: { in: ids.slice(1, 4) } }, data: early })
-  const leave = presenceTracker().arrive(boardId, ids[2] ?? '')
+it.each(['in-person', 'hybrid'] as const)(
+  'counts locked phones for the quorum (%s), but not people who only voted days ago or were removed',
+  async (mode) => {
+    const { boardId, moderator } = await aDiscussion()
+    const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000)
+    await db().event.update({ where: { id: boardId }, data: { startsAt: ago(40), mode, place: 'Room 1' } })
+    const early = { attended: false, joinedAt: ago(3_000) }
+    const people = {
+      'Locked since joining': { joinedAt: ago(35) },
+      'Came early, and locked since': { ...early, seenAt: ago(50) },
+      'Only watches': early,
+      'Voted at home': { ...early, seenAt: ago(3_000) },
+      Removed: {},
+    }
+    const ids: string[] = []
+    for (const [name, data] of Object.entries(people)) {
+      const id = (await aGuest(boardId, name)).guest ?? ''
+      await db().participant.updateMany({ where: { boardId, id }, data })
+      ids.push(id)
+    }
+    accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: ids[4] ?? '' }))
+    await db().participant.updateMany({ where: { boardId, id: { in: ids.slice(1, 4) } }, data: early })
+    const leave = presenceTracker().arrive(boardId, ids[2] ?? '')
+    await endTimebox(boardId)
+    expect(accepted(await getBoard(stranger, boardId))).toMatchObject({ present: 1, round: { headCount: 4 } })
+    leave()
+  },
+)
+
+it('online, waits only for people who were connected in the last minute, and counts whoever votes', async () => {
+  const { boardId } = await aDiscussion()
+  const ago = (seconds: number) => new Date(Date.now() - seconds * 1_000)
+  await db().event.update({ where: { id: boardId }, data: { startsAt: ago(600), mode: 'online' } })
+  const [connected, left] = [await aGuest(boardId, 'Connected'), await aGuest(boardId, 'Left')]
+  await aGuest(boardId, 'Reconnecting')
+  await db().participant.updateMany({ data: { joinedAt: ago(500), seenAt: ago(70) } })
+  await db().participant.updateMany({ where: { name: 'Reconnecting' }, data: { seenAt: ago(30) } })
+  onTestFinished(presenceTracker().arrive(boardId, connected.guest ?? ''))
+
   await endTimebox(boardId)
-  expect(accepted(await getBoard(stranger, boardId))).toMatchObject({ present: 1, round: { headCount: 4 } })
-  leave()
+  const { round } = accepted(await getBoard(stranger, boardId))
+  expect(round).toMatchObject({ headCount: 2 })
+
+  accepted(await run(left, boardId, { type: 'thumb', timeboxId: round?.id ?? '', value: 'up' }))
+  expect(accepted(await getBoard(stranger, boardId)).round).toMatchObject({ thumbs: 1, headCount: 3 })
+})
+
+it('counts an online thumb even if no one was connected when the vote opened', async () => {
+  const { boardId, moderator } = await aDiscussion()
+  await db().participant.updateMany({ data: { joinedAt: new Date(Date.now() - 120_000) } })
+  await endTimebox(boardId)
+  const { round } = accepted(await getBoard(stranger, boardId))
+  expect(round).toMatchObject({ headCount: 0 })
+
+  accepted(await run(moderator, boardId, { type: 'thumb', timeboxId: round?.id ?? '', value: 'up' }))
+  expect(accepted(await getBoard(stranger, boardId)).round).toMatchObject({ thumbs: 1, headCount: 1 })
 })
 
 it('counts the people who are connected, to this process or another', async () => {

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
 import { joinBoard } from '#lib/board/commands'
+import { clearBoardAttendance } from '#lib/board/commands-attendance'
 import type { Claim } from '#lib/board/guest-cookie'
-import { getBoard } from '#lib/board/queries'
-import { db } from '#lib/db/client'
+import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
+import { db, transaction } from '#lib/db/client'
+import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
@@ -20,7 +23,7 @@ async function aPrivateMeeting() {
   accepted(await run(olga.claim, id, { type: 'add-line', topicId, kind: 'note', text: secret }))
   const startIn = (ms: number) =>
     db().event.update({ where: { id }, data: { startsAt: fromNow(ms), endsAt: fromNow(ms + hour) } })
-  const setPhase = async (phase: 'voting' | 'closed') =>
+  const setPhase = async (phase: 'voting' | 'discussing' | 'closed') =>
     accepted(await run(olga.claim, id, { type: 'set-phase', phase }))
   /** Whether the board and its export have the note. They must agree. */
   const reads = async (claim: Claim) => {
@@ -55,8 +58,9 @@ it('counts joining and acting during the meeting, also after the event is moved'
 })
 
 it('does not count being done with voting, which an early voter’s page says by itself', async () => {
-  const { id, setPhase, reads } = await aPrivateMeeting()
+  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
   const early = await aGuest(id)
+  await startIn(-60_000)
   await setPhase('voting')
   accepted(await run(early, id, { type: 'set-done', done: true }))
   expect(accepted(await getBoard(early, id)).done).toBe(1)
@@ -73,10 +77,10 @@ it('does not count rating the meeting, or joining again, once the board is close
   expect(await reads(early)).toBe(false)
 })
 
-it('counts a meeting that its moderator starts early, and sends the notes to an open stream', async () => {
+it('sends the notes of an early discussion to the open stream of someone who joins it', async () => {
   const { id, setPhase, opensPage } = await aPrivateMeeting()
   const wes = await aMember('Wes')
-  await setPhase('voting')
+  await setPhase('discussing')
   await opensPage(wes)
   const open = await watch(wes.claim, id)
   await open.until(({ event }) => event === 'presence')
@@ -85,6 +89,81 @@ it('counts a meeting that its moderator starts early, and sends the notes to an 
   const { data } = await open.until((frame) => JSON.stringify(frame).includes(secret))
   open.close()
   expect(data).toMatchObject({ kind: 'participant', view: { notesWithheld: false } })
+})
+
+it.each([
+  [16, false],
+  [14, true],
+])('%i minutes before the start, joining and voting count, and the board is live: %s', async (minutes, counts) => {
+  const { id, topicId, startIn, reads } = await aPrivateMeeting()
+  const voter = await aGuest(id)
+  await startIn(minutes * 60_000)
+  accepted(await run(voter, id, { type: 'vote', topicId }))
+
+  expect([await reads(voter), await reads(await aGuest(id))]).toEqual([counts, counts])
+  expect(await getPublicTopicsOfEvent(visitor, id)).toMatchObject({ live: counts })
+})
+
+it('does not take voting that starts days ahead for the meeting', async () => {
+  const { id, topicId, setPhase, reads } = await aPrivateMeeting()
+  await setPhase('voting')
+  const voter = await aGuest(id)
+  accepted(await run(voter, id, { type: 'vote', topicId }))
+
+  expect(await reads(voter)).toBe(false)
+  expect(await getPublicTopicsOfEvent(visitor, id)).toMatchObject({ live: false })
+})
+
+it('keeps an early discussion’s notes and takeaways for those in it, until the board is used again', async () => {
+  const { id, olga, startIn, setPhase, reads } = await aPrivateMeeting()
+  await setPhase('discussing')
+  const early = await aGuest(id)
+  await setPhase('closed')
+  accepted(await run(early, id, { type: 'set-takeaway', text: 'Start on time' }))
+  await startIn(-60_000)
+  accepted(await run(early, id, { type: 'rate', value: 1 }))
+  expect(await reads(early)).toBe(true)
+
+  accepted(await run(olga.claim, id, { type: 'reopen' }))
+  expect(await reads(early)).toBe(false)
+  expect(await db().participant.count({ where: { rating: { not: null } } })).toBe(0)
+})
+
+it('gives an early discussion no right to the meeting, and no place in its count', async () => {
+  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
+  await setPhase('discussing')
+  const [absent, returning] = [await aGuest(id), await aGuest(id)]
+  await startIn(-60_000)
+  await aTopic(returning, id, 'Back again')
+  const newcomer = await aGuest(id)
+  await setPhase('closed')
+
+  expect(await Promise.all([absent, returning, newcomer].map(reads))).toEqual([false, true, true])
+  expect(codeOf(await run(absent, id, { type: 'set-takeaway', text: 'Not there' }))).toBe('did-not-take-part')
+  expect(await countAttendance(db(), id)).toBe(2)
+})
+
+it('keeps the notes and the closing round for those who took part when the meeting runs over', async () => {
+  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
+  await startIn(5 * 60_000)
+  const punctual = await aGuest(id)
+  await startIn(-2 * hour)
+  await setPhase('discussing')
+  await setPhase('closed')
+
+  expect(await reads(punctual)).toBe(true)
+  accepted(await run(punctual, id, { type: 'set-takeaway', text: 'Worth the wait' }))
+})
+
+it('ends the acting moderator’s role when the event is postponed', async () => {
+  const { id, startIn, reads } = await aPrivateMeeting()
+  await startIn(-10 * 60_000)
+  const acting = await aGuest(id)
+  accepted(await run(acting, id, { type: 'take-over' }))
+
+  await startIn(7 * day)
+  await transaction((tx) => clearBoardAttendance(tx, id))
+  expect(await reads(acting)).toBe(false)
 })
 
 it.each(['the end', 'publishing'])('shows no notes to someone who joins an open board after %s', async (after) => {
