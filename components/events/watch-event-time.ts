@@ -25,8 +25,8 @@ export function watchEventTime({ slug, overAt, dueInMs, live }: WatchedEvent, re
     checkAt = isDue ? now + checkIntervalMs : Math.min(dueAt, now + checkIntervalMs)
 
     // Ask even if the time has come: a refresh without a connection would replace the page with the browser's error.
-    const event = await fetchEvent(slug)
-    if (event && !stopped && (isDue || event.overAt !== overAt || event.status !== 'published')) refresh()
+    const answer = await compareWithServer(slug, overAt)
+    if (!stopped && (answer === 'changed' || (answer === 'same' && isDue))) refresh()
   }
 
   // One long timeout would be late after the device has slept.
@@ -37,11 +37,16 @@ export function watchEventTime({ slug, overAt, dueInMs, live }: WatchedEvent, re
   }
 }
 
-async function fetchEvent(slug: string): Promise<EventView | null> {
+async function compareWithServer(slug: string, overAt: string): Promise<'same' | 'changed' | 'unreachable'> {
   try {
     const response = await fetch(paths.api.event(slug), { cache: 'no-store' })
-    return response.ok ? await response.json() : null
+    // An event that moves to another day gets a new slug.
+    if (response.status === 404) return 'changed'
+    if (!response.ok) return 'unreachable'
+
+    const event: EventView = await response.json()
+    return event.overAt === overAt && event.status === 'published' ? 'same' : 'changed'
   } catch {
-    return null
+    return 'unreachable'
   }
 }

@@ -11,7 +11,7 @@ function anOpenPage(dueInMs: number, live: boolean) {
   vi.useFakeTimers()
   const event = { status: 'published', overAt: '2027-01-14T19:00:00.000Z' }
   const tab = { visibilityState: 'visible' }
-  const fetch = vi.fn(async () => ({ ok: true, json: async () => event }))
+  const fetch = vi.fn(async () => ({ ok: true, status: 200, json: async () => event }))
   const refresh = vi.fn()
   vi.stubGlobal('document', tab)
   vi.stubGlobal('fetch', fetch)
@@ -39,6 +39,13 @@ it('notices that the board was closed as soon as the tab is visible again', asyn
 
   tab.visibilityState = 'visible'
   await vi.advanceTimersByTimeAsync(1_000)
+  expect(refresh).toHaveBeenCalledOnce()
+})
+
+it('notices that the event has moved to another day', async () => {
+  const { event, fetch, refresh } = anOpenPage(3_600_000, true)
+  fetch.mockResolvedValue({ ok: false, status: 404, json: async () => event })
+  await vi.advanceTimersByTimeAsync(15_000)
   expect(refresh).toHaveBeenCalledOnce()
 })
 
