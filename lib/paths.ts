@@ -110,6 +110,7 @@ export const paths = {
   subscribeLink: (token: string) => `/subscribe/${encodePart(token)}`,
   askForNotes: (slug: string, said?: 'sent') =>
     `/events/${encodePart(slug)}/board${said ? `?said=${said}` : ''}#email-notes`,
+  undoSeries: (token: string) => `/undo-series/${encodePart(token)}`,
   notesRequest: (token: string) => `/notes-request/${encodePart(token)}`,
   unsubscribe: (token: string) => `/unsubscribe/${encodePart(token)}`,
   signIn: (returnTo?: string) => (returnTo ? `/sign-in?to=${encodePart(returnTo)}` : '/sign-in'),
@@ -188,6 +189,7 @@ export const paths = {
     offer: (token: string) => `/api/offers/${encodePart(token)}`,
     import: () => '/api/organize/import',
     subscriptions: () => '/api/subscriptions',
+    undoSeries: (token: string) => `/api/undo-series/${encodePart(token)}`,
     notesRequests: (slug: string) => `/api/events/${encodePart(slug)}/notes-requests`,
     notesRequest: (token: string) => `/api/notes-requests/${encodePart(token)}`,
     checkIn: (eventId: string) => `/api/organize/events/${encodePart(eventId)}/check-in`,

@@ -22,6 +22,7 @@ import { postPendingRsvpTopics } from '#lib/events/rsvp/pending-topics'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-create-events'
 import { seatRegulars } from '#lib/events/series/commands-regulars'
+import { seriesMails } from '#lib/events/series/mail'
 import { alertMails } from '#lib/health/alert-organizers'
 import type { Workers } from '#lib/jobs/worker'
 import { testMails } from '#lib/mail/mail-test-message'
@@ -57,6 +58,7 @@ export const mailTemplates: MailTemplates = {
   ...testMails,
   ...alertMails,
   ...eventMails,
+  ...seriesMails,
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),

@@ -7,6 +7,7 @@ export type TokenPurpose =
   | 'invitation'
   | 'join'
   | 'future-events'
+  | 'undo-series'
   | 'sign-in'
   | 'address-from'
   | 'address-to'

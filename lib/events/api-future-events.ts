@@ -20,3 +20,17 @@ export const chooseFutureEvents = operation({
   answers: { 200: z.strictObject({}) },
   refusals: { 403: ['removed'], 404: ['bad-link', 'no-such-series'] },
 })
+
+export const undoSeries = operation({
+  method: 'POST',
+  path: '/api/undo-series/{token}',
+  tag: 'events',
+  summary:
+    'Undoes the choice of a seat at every event of a series, and gives back the upcoming seats since then. The token comes from the email about that choice, and works for 90 days.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: z.object({}),
+  examples: [{}],
+  answers: { 200: z.strictObject({}) },
+  refusals: { 404: ['bad-link'] },
+})

@@ -66,7 +66,7 @@ export async function acceptFutureEventsOption({ choice, token: text }: FutureEv
     if (person.removedAt) return personBlockedError()
     if (await hasUnsubscribed(tx, person.email)) return invalidLinkError()
     const { seriesId } = rsvp.event
-    if (choice === 'series') return seriesId ? makeRegular(tx, seriesId, person.id) : noSuchSeries()
+    if (choice === 'series') return seriesId ? makeRegular(tx, seriesId, person, 'link') : noSuchSeries()
     await subscribeConfirmedEmail(tx, { email: person.email, source: 'rsvp', askedAt: now })
     return ok(null)
   })

@@ -5,7 +5,16 @@ import type { MailKind, MailPayloads } from './payload-and-template-types.ts'
 import { maxMailsPerHour } from './rules.ts'
 
 /** The hourly limits per email address. Each is counted separately. */
-export type MailLimit = 'request' | 'sign-in' | 'sign-in-known' | 'address' | 'report' | 'offer' | 'event-role' | 'test'
+export type MailLimit =
+  | 'request'
+  | 'sign-in'
+  | 'sign-in-known'
+  | 'address'
+  | 'report'
+  | 'offer'
+  | 'event-role'
+  | 'series'
+  | 'test'
 
 /**
  * Queues an email in the transaction of the change that it reports, so that both are committed or neither. It is

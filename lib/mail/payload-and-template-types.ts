@@ -75,6 +75,8 @@ export type MailPayloads = {
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
+  /** Tells someone that a link of theirs made them a regular, and lets them undo it. */
+  'series-booked': { seriesId: string; personId: string; bookedAt: string }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
   /** Reminds an event's organizers and role holders without a seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }

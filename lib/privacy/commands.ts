@@ -6,11 +6,10 @@ import { readTopicCopies } from '#lib/board/store/carry-over'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { releaseRoles } from '#lib/events/roles/commands-release-and-restore'
+import { deleteLockedRsvp } from '#lib/events/rsvp/commands-delete'
 import { nextCalendarSequence } from '#lib/events/rules'
-import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { listEventIdsShowingOffers, removeOfferRows } from '#lib/events/with/store'
-import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
 import { isUntouchedDraft } from '#lib/notes/store'
@@ -155,18 +154,9 @@ async function erasePersonFromEvents(
     const seats = upcoming.includes(eventId) && (await lockSeats(tx, eventId))
     const rsvp = seats && (await findRsvp(tx, eventId, personId))
     if (!rsvp) continue
-    await store.deleteRsvp(tx, rsvp.id)
-    await enqueueJob(tx, 'tell-webhooks', {
-      kind: 'rsvp.changed',
-      subjectId: rsvp.id,
-      status: 'cancelled',
-      at: seats.now.toISOString(),
-      messageId: `msg_${newId().replaceAll('-', '')}`,
-      deleted: { eventId, personId, mode: rsvp.mode, plusOnes: rsvp.plusOnes },
-    })
+    await deleteLockedRsvp(tx, rsvp, seats.now)
     if (rsvp.status === 'going' && rsvp.sequence >= 0 && seats.event.status === 'published')
       invited.push({ eventId, sequence: nextCalendarSequence(rsvp.sequence, seats.event.sequence) })
-    await fillFreeSeatsFromWaitlist(tx, eventId)
   }
   return invited
 }

@@ -23,11 +23,6 @@ export async function listUpcomingRsvpEvents(tx: Tx, personId: string, now: Date
   return rows.map(({ eventId }) => eventId)
 }
 
-/** Deletes an RSVP's row, without giving its seat to the waitlist. */
-export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
-  await tx.rsvp.delete({ where: { id } })
-}
-
 /** Deletes all rows with a person's id or addresses, except those in `afterDeletion` (rules-data-kept-after-deletion.ts). */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await listEmailAddressesOfPerson(tx, id, email)

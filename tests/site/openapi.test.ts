@@ -23,6 +23,7 @@ const needSecret = new Set([
   ...['startProviderSignIn', 'finishProviderSignIn', 'addWalkIn', 'receiveInboundMime', 'answerInvitation'],
   'confirmNotesLink',
   'chooseFutureEvents',
+  'undoSeries',
 ])
 
 /** Edits come first, because their examples name the first revision. Signing out comes last, since it ends the sessions. */

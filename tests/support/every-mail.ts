@@ -175,6 +175,13 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     about(scene, (rsvpId) => ({
       parts: (['event-changed', 'rsvp-seated'] as const).map((kind) => ({ kind, payload: { rsvpId, sequence: 0 } })),
     })),
+  'series-booked': async ({ site, world }) => {
+    const regular = { seriesId: world.series, personId: randomUUID() }
+    const to = emailOf(regular.personId)
+    await insert(site, 'Person', { id: regular.personId, email: to, name: 'A role' })
+    await insert(site, 'SeriesRegular', regular)
+    return [{ to, payload: { ...regular, bookedAt: new Date().toISOString() } }]
+  },
   'event-reminder': async (scene) => [await reminder(scene, 'week', 5), await reminder(scene, 'day', 0.5)],
   'event-thanks': async (scene) => {
     const { to, id: rsvpId } = await guest(scene, scene.world.noted, { thankedAt: new Date() })

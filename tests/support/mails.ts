@@ -51,6 +51,7 @@ export function tokenIn(
     | 'subscribe'
     | 'unsubscribe'
     | 'feedback'
+    | 'undo-series'
     | 'notes-request',
 ): string {
   const found = new RegExp(`/${part}/([\\w.%-]+)`).exec(mail?.text ?? '')?.[1]

@@ -169,6 +169,7 @@ export const unseen: Readonly<Record<string, string>> = {
   '(account)/j/[token]/page.tsx': 'join.spec.ts checks it with the link of a guest',
   '(account)/notes-request/[token]/page.tsx': 'phones.spec.ts checks it with the link of a walk-in',
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
+  '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
   'organize/subscribers/page.tsx': 'it only redirects, which people.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }

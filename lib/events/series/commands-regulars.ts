@@ -7,7 +7,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
-import { enqueueMails } from '#lib/mail/outbox'
+import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { ok, type Result, signInFirst } from '#lib/result'
@@ -25,16 +25,37 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
       await store.removeRegular(tx, seriesId, actor.id)
       return ok(null)
     }
-    return makeRegular(tx, seriesId, actor.id)
+
+    // Confirming an RSVP starts a session too, and that link may have been forwarded.
+    const session = await tx.session.findUnique({ where: { id: actor.sessionId } })
+    return makeRegular(tx, seriesId, actor, session?.bySignIn ? 'sign-in' : 'link')
   })
 }
 
-/** Makes a person a regular of a series. Idempotent. The caller must lock the person. */
-export async function makeRegular(tx: Tx, seriesId: string, personId: string): Promise<Result<null>> {
+/**
+ * Makes a person a regular of a series. Idempotent. The caller must lock the person.
+ * @param proof - a link may have been forwarded, so its owner gets an email with Undo
+ */
+export async function makeRegular(
+  tx: Tx,
+  seriesId: string,
+  { id: personId, email: to }: { id: string; email: string },
+  proof: 'sign-in' | 'link',
+): Promise<Result<null>> {
   if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
-  if (!(await store.addRegular(tx, seriesId, personId))) return ok(null)
-  for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await readDatabaseTime(tx)))
-    await enqueueSeatRegulars(tx, eventId)
+
+  const now = await readDatabaseTime(tx)
+  if (!(await store.addRegular(tx, seriesId, personId, now))) return ok(null)
+
+  for (const eventId of await store.listUpcomingEventIds(tx, seriesId, now)) await enqueueSeatRegulars(tx, eventId)
+  if (proof === 'link')
+    await enqueueMail(tx, {
+      kind: 'series-booked',
+      to,
+      payload: { seriesId, personId, bookedAt: now.toISOString() },
+      limit: 'series',
+      late: true,
+    })
   return ok(null)
 }
 

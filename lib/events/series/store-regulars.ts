@@ -7,8 +7,11 @@ import { sqlInterval } from '#lib/events/reminders/store'
 import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
 /** Makes a person a regular of a series. Returns false if they already were one. */
-export async function addRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {
-  const made = await tx.seriesRegular.createMany({ data: [{ seriesId, personId }], skipDuplicates: true })
+export async function addRegular(tx: Tx, seriesId: string, personId: string, now: Date): Promise<boolean> {
+  const made = await tx.seriesRegular.createMany({
+    data: [{ seriesId, personId, createdAt: now }],
+    skipDuplicates: true,
+  })
   return made.count === 1
 }
 

@@ -4,9 +4,13 @@ import { db } from '#lib/db/client'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#lib/events/future-events'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries } from '#lib/events/series/commands'
+import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
+import { getUndoSeriesPageData, undoSeriesBooking } from '#lib/events/series/undo-booking'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
+import { changeAddress } from '#tests/support/change-address'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
+import { mailbox, outbox, tokenIn } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
 
 async function aGuestOfASeries() {
@@ -64,4 +68,60 @@ it('accepts a token only for its own choice and address, and offers none after a
   expect(await optionsAt(first)).toEqual([])
   await db().person.update({ where: { id: ana.id }, data: { email: 'new@example.org' } })
   expect(codeOf(await acceptFutureEventsOption({ choice: 'invitations', token }))).toBe('bad-link')
+})
+
+/** Saves a seat at one of two events, books the series by its link, and reads the email's Undo. */
+async function aBookingByLink(at: 'first' | 'second' = 'first') {
+  const guest = await aGuestOfASeries()
+  await db().event.updateMany({ data: { capacity: 1 } })
+  await guest.choicesAfterRsvp(guest[at])
+  const options = await guest.optionsAt(guest[at])
+  for (const option of [...options, ...options]) valued(await acceptFutureEventsOption(option))
+  await runDueJobs()
+  const mails = (await mailbox(guest.ana.email)).filter(({ subject }) => subject.startsWith('A seat every time'))
+  expect(mails).toHaveLength(1)
+  return { ...guest, undo: tokenIn(mails[0], 'undo-series') }
+}
+
+const allRsvps = () => db().rsvp.findMany({ orderBy: { event: { startsAt: 'asc' } } })
+
+it('emails an Undo that gives the booked seats to the waitlist, and keeps the earlier one', async () => {
+  const { first, second, ana, undo } = await aBookingByLink()
+  const bo = await aMember('Bo')
+  expect(valued(await rsvpAsMember(bo, second))).toBe('waitlisted')
+  expect(await getUndoSeriesPageData(visitor, undo)).toMatchObject({ canUndo: true, dates: { length: 1 } })
+
+  for (const done of await Promise.all([undoSeriesBooking(undo), undoSeriesBooking(undo)])) valued(done)
+  await runDueJobs()
+  expect(await allRsvps()).toMatchObject([
+    { eventId: first, personId: ana.id, status: 'going' },
+    { eventId: second, personId: bo.id, status: 'going' },
+  ])
+  expect(await getUndoSeriesPageData(visitor, undo)).toMatchObject({ canUndo: false })
+})
+
+it('takes an emailed seat out of the calendar, also after the series was turned off in Settings', async () => {
+  const { ana, undo } = await aBookingByLink('second')
+  valued(await setOwnRegularStatus(ana, (await db().series.findFirstOrThrow()).id, 'off'))
+  valued(await undoSeriesBooking(undo))
+  expect(await allRsvps()).toMatchObject([{ status: 'cancelled' }, { status: 'going' }])
+  expect(await outbox('rsvp-cancelled')).toMatchObject([{ payload: { sequence: expect.any(Number) } }])
+})
+
+it('refuses an Undo that was altered, or sent to a former address', async () => {
+  const { ana, undo } = await aBookingByLink()
+  for (const token of ['', undo.replace(/\.\w+\./, '.0.'), undo.replace(/^[^.]+/, ana.id)])
+    expect(codeOf(await undoSeriesBooking(token))).toBe('bad-link')
+  await changeAddress(ana, 'new@example.org')
+  expect(codeOf(await undoSeriesBooking(undo))).toBe('bad-link')
+})
+
+it.each([
+  ['a link', false, 1],
+  ['signing in', true, 0],
+])('emails an Undo only if a link started the session: %s', async (_how, bySignIn, emails) => {
+  const { ana } = await aGuestOfASeries()
+  await db().session.updateMany({ data: { bySignIn } })
+  valued(await setOwnRegularStatus(ana, (await db().series.findFirstOrThrow()).id, 'on'))
+  expect(await outbox('series-booked')).toHaveLength(emails)
 })

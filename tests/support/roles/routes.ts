@@ -303,6 +303,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
   'GET api/subscriptions/route.ts': all('/api/subscriptions', `${'organizers-only '.repeat(6)} 200`),
+  'POST api/undo-series/[token]/route.ts': { ...all('/api/undo-series/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/future-events/[token]/route.ts': {
     ...all('/api/future-events/nonsense', 'bad-link'),
     send: () => ({ choice: 'invitations' }),

@@ -1,0 +1,14 @@
+import { undoSeries } from '#lib/events/api-future-events'
+import { undoSeriesBooking } from '#lib/events/series/undo-booking'
+import { handleForm } from '#lib/http/handler/handle-form'
+import { paths } from '#lib/paths'
+import { ok } from '#lib/result'
+
+export const POST = handleForm(
+  undoSeries,
+  { name: 'undo-series', back: ({ token }) => paths.undoSeries(token) },
+  async ({ params: { token } }) => {
+    const done = await undoSeriesBooking(token)
+    return done.ok ? ok({ to: paths.undoSeries(token), json: {} }) : done
+  },
+)
