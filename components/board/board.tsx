@@ -16,6 +16,8 @@ import { AllTopicsContext } from '#components/board/parts/render-all-topics-cont
 import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-started-notice.tsx'
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
+import { EventLine } from '#components/board/seat/event-line.tsx'
+import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-event-end.ts'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
@@ -160,6 +162,8 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       </noscript>
       <main id={contentId} tabIndex={-1} className="board-main">
         <div className="board-top">
+          <EventLine event={event} />
+          <WhoYouAre slug={event.slug} />
           {call ? <call.CallBar event={event} /> : null}
           {cancelled || !moderation ? null : <moderation.PhaseBar event={event} />}
           {acting ? <acting.ActingModeratorNotice /> : null}

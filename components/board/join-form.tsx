@@ -3,6 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/labels-and-formatting.ts'
+import { JoinWithSeat } from '#components/board/seat/join-with-seat.tsx'
+import { WhoseSeat } from '#components/board/seat/who-you-are.tsx'
 import { NameAndAdmissionCodeForm } from '#components/board/topics/name-and-admission-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -17,13 +19,23 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const signedOut = useBoard((state) => state.signedOut)
   const closed = useBoard((state) => state.view.stage === 'closed')
   const member = useBoard((state) => state.viewer.member)
+  const seat = useBoard(({ view, viewer, me }) => (me || view.cancelled ? null : viewer.seat))
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => joinFormLeadTextOf(view, idea))
   // `idea` (a prefilled topic title) may be cut off in the middle of an emoji. `toWellFormed` makes it safe for a URL.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
   // The sign-in page ignores a return path of more than 200 characters. If it is longer, leave out `idea`.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))
-  if (closed) return null
+  // Someone who took part on another device can still join the closing round.
+  if (closed) return seat?.state === 'named' ? <JoinWithSeat seat={seat} signIn={signIn} place={scope} /> : null
+  if (seat?.state === 'named' && refused === 'code-needed')
+    return (
+      <>
+        <WhoseSeat name={seat.name} signIn={null} />
+        <NameAndAdmissionCodeForm scope={scope} signIn={signIn} lead={lead} asksCode />
+      </>
+    )
+  if (seat) return <JoinWithSeat seat={seat} signIn={signIn} place={scope} isRestricted={refused !== null} />
   if (me?.removed)
     return (
       <Notice silent tone="warning" className="board-join">

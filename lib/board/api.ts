@@ -56,7 +56,7 @@ export const joinBoard = operation({
   path: '/api/boards/{boardId}/participants',
   tag: 'boards',
   summary:
-    'Joins the board, as the signed-in member or as a guest with a name, who gets a cookie. During the event, that counts as taking part, unless `watching` is set.',
+    'Joins the board, as the signed-in member, or as a guest with a name or a personal link, who gets a cookie. During the event, that counts as taking part, unless `watching` is set.',
   params: boardParams,
   body: participantBody,
   examples: [{ id: '0d5f7f3e-52b6-4c57-9a53-6b1f0f4f2a10', name: 'Bo' }],

@@ -1,7 +1,8 @@
 import { findGuestToMerge } from '#lib/board/decide/people'
 import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
-import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
+import type { Identity } from '#lib/board/store/identities'
+import { type Answer, readEventStatus } from '#lib/board/store/read'
 import { refuseIfCanceledOrDraft, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
 import { boardQueues } from '#lib/board/write/command-queue'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
@@ -9,7 +10,7 @@ import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { countBoardCommand } from '#lib/metrics/prometheus-metrics'
 import { fail, type Result } from '#lib/result'
-import type { Claim } from './guest-cookie.ts'
+import { type Claim, senderKeyOf } from './guest-cookie.ts'
 
 /**
  * Runs a participant's command and answers after the commit. The sender's rights are read under the board's lock. A
@@ -22,12 +23,12 @@ export async function runBoardCommand(
   command: BoardCommand,
   from?: string,
 ): Promise<Result<Answer>> {
-  if (claim.sessionId === null && claim.guest === null) return refuseWithoutSessionOrGuest(claim, boardId)
+  if (senderKeyOf(claim) === null) return refuseVisitor(claim, boardId)
   return countBoardCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
 }
 
-/** Refuses clients without session or guest cookie before they reach the queue. */
-async function refuseWithoutSessionOrGuest(claim: Claim, boardId: Id): Promise<Result<never>> {
+/** Refuses clients that have not joined or signed in before they reach the queue. */
+async function refuseVisitor(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
   return status === null ? refuseNoSuchBoard() : (refuseIfCanceledOrDraft(status, null) ?? refuseNotJoined(claim))
 }
@@ -84,7 +85,7 @@ export async function mergeSignedInGuest(
   boardId: Id,
   board: Board,
 ): Promise<boolean> {
-  if (!who || !findGuestToMerge(board, claim.guest, who.personId)) return false
+  if (!who || who.seat || !findGuestToMerge(board, claim.guest, who.personId)) return false
   const claimed = await boardQueues().push(boardId, { type: 'claim', claim })
   return claimed.ok
 }

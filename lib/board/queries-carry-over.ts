@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { identifySession } from '#lib/board/live/batched-session-lookups'
+import { identifySession, identifyViewer } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
@@ -23,10 +23,10 @@ import type { BoardPage } from './queries.ts'
 
 /** The topics of earlier boards that this viewer may see. */
 export async function getEarlierTopics(claim: Claim, boardId: string): Promise<Result<Earlier>> {
-  const [found, who] = await Promise.all([readBoard(db(), boardId), identifySession(boardId, claim.sessionId)])
+  const [found, who] = await Promise.all([readBoard(db(), boardId), identifyViewer(boardId, claim)])
   if (!found || (found.status === 'draft' && !who?.organizer)) return refuseNoSuchBoard()
   const { board, status, over } = found
-  const { kind } = viewerAccessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
+  const { kind } = viewerAccessOf(board, { ...claim, who }, over)
   const seen = viewBoard(board, kind, status === 'cancelled')
   return ok(await getEarlierTopicsForLoadedBoard(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
@@ -42,6 +42,7 @@ export async function getEarlierTopicsForLoadedBoard(
 ): Promise<Earlier> {
   const [waiting, who] = await Promise.all([
     proposing ? readTopicsToCarryOver(db(), boardId) : [],
+    // A seat is for one event, so it sees earlier boards as a visitor does.
     identifySession(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))

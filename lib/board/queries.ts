@@ -1,16 +1,17 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
-import { identifySession } from '#lib/board/live/batched-session-lookups'
-import { viewerAccessOf } from '#lib/board/live/connected-client'
+import { identifyNamedPerson, identifyViewer } from '#lib/board/live/batched-session-lookups'
+import { privateViewOf, viewerAccessOf } from '#lib/board/live/connected-client'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import { apiViewKindOf } from '#lib/board/rules/policy'
+import { seatNeedsSignIn } from '#lib/board/rules/seat'
 import { findEventByJoinCode, readBoard, readConnectedParticipantIds, type StoredBoard } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
-import { normalizeBoardCode, privateViewWithAdmissionCode } from '#lib/board/write/admission-code'
+import { normalizeBoardCode } from '#lib/board/write/admission-code'
 import { participantsConnectedLocally } from '#lib/board/write/presence-tracker'
 import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
@@ -28,7 +29,7 @@ export type { BoardPage } from '#lib/board/view/schemas'
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
-    identifySession(boardId, claim.sessionId),
+    identifyViewer(boardId, claim),
     readConnectedParticipantIds(db(), boardId, participantsConnectedLocally(boardId)),
     syncServerClock(),
   ])
@@ -39,15 +40,11 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     (await runDueTimers(boardId, first.board, first.now)) ||
     (await hideEarlyVotesIfDue(boardId, first.board, first.meeting))
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
-  const { kind, moderator, participant } = viewerAccessOf(
-    board,
-    { sessionId: claim.sessionId, who, guest: claim.guest },
-    over,
-  )
-  const me = participant ? privateViewWithAdmissionCode(boardId, board, participant.id, moderator) : null
+  const access = viewerAccessOf(board, { ...claim, who }, over)
+  const { kind } = access
   return ok({
     ...viewBoard(board, kind, status === 'cancelled'),
-    me,
+    me: privateViewOf(boardId, board, access),
     kind: apiViewKindOf(kind),
     present: here.length,
     here: kind === 'public' ? [] : here,
@@ -56,6 +53,21 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     checkedIn: who?.checkedIn === true,
     joinCode,
   })
+}
+
+/** The seat of a browser that isn't signed in. `name` is the guest's. */
+export type BoardSeat = { name: string; state: 'named' | 'needs-sign-in' | 'admitted' }
+
+export async function getSeatOnBoard(claim: Claim, boardId: Id): Promise<BoardSeat | null> {
+  const who = claim.seat && (await identifyNamedPerson(boardId, claim))
+  if (!who?.seat) return null
+
+  const { name, personId, seat } = who
+  if (claim.seat?.browser) return { name, state: 'admitted' }
+
+  const board = (await readBoard(db(), boardId))?.board
+  const needsSignIn = board && seatNeedsSignIn(board, findParticipantByPersonId(board, personId), seat)
+  return { name, state: needsSignIn ? 'needs-sign-in' : 'named' }
 }
 
 /** The event's slug. Null if no event has this code, or if the event is a draft and the actor is not an organizer. */

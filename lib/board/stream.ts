@@ -1,4 +1,4 @@
-import { identifySession } from '#lib/board/live/batched-session-lookups'
+import { identifyViewer } from '#lib/board/live/batched-session-lookups'
 import type { Room } from '#lib/board/live/board-broadcaster'
 import { type Hub, liveBoardHub } from '#lib/board/live/broadcaster-registry'
 import type { Viewer } from '#lib/board/live/connected-client'
@@ -49,7 +49,7 @@ async function tryOpenStream(
   const room = boardHub.room(boardId)
   const [existing, who] = await Promise.all([
     room.live.ready(place?.version),
-    identifySession(boardId, claim.sessionId),
+    identifyViewer(boardId, claim),
     syncServerClock(),
   ])
   const organizer = who?.organizer ?? false
@@ -61,7 +61,7 @@ async function tryOpenStream(
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
   if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null
-  const viewer = { sessionId: claim.sessionId, who, guest: claim.guest }
+  const viewer = { ...claim, who }
   const counted = boardHub.streamLimits.take(viewer, address)
   return counted.ok ? ok(createViewerStream(room, viewer, opening, counted.value)) : counted
 }

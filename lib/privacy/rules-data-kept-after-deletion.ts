@@ -83,6 +83,10 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     what: t('The topics you proposed and the notes you wrote, with the time, and the actions you took on.'),
     columns: ['Topic.*', 'Line.*'],
   },
+  {
+    what: t('If you took part by the link in an email: which browser wrote what, and whether you chose another name.'),
+    columns: ['Participant.writtenIn', 'Participant.hasBoardName'],
+  },
   { what: t('Your votes and thumbs.'), columns: ['Vote.*', 'MergedVote.*', 'Thumb.*'] },
   {
     what: t(

@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
 import type { Id } from '#lib/board/model/state'
-import { readBoard, readPeopleOfSessions, type StoredBoard } from '#lib/board/store/read'
+import { readIdentities } from '#lib/board/store/identities'
+import { readBoard, type StoredBoard } from '#lib/board/store/read'
 import { viewBoard } from '#lib/board/view/view'
 import { privateViewWithAdmissionCode } from '#lib/board/write/admission-code'
 import { db } from '#lib/db/client'
@@ -61,7 +62,7 @@ async function allHold(clients: readonly Client[], boards: readonly Id[]): Promi
 async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Holding[]> {
   const found = (await readBoard(db(), boardId)) as StoredBoard
   const sessions = clients.flatMap(({ sessionId }) => sessionId ?? [])
-  const people = await readPeopleOfSessions(db(), boardId, sessions)
+  const people = await readIdentities(db(), boardId, sessions)
   return clients.map(({ name, sessionId, person, follower }) => {
     const who = people.get(sessionId ?? '') ?? null
     const { kind, moderator, participant } = viewerAccessOf(

@@ -1,5 +1,5 @@
 import { joinBoard, runBoardCommand } from '#lib/board/commands'
-import { readSessionAndGuestCookies as claimInCookies, guestSetCookieHeaderOf } from '#lib/board/guest-cookie'
+import { readClaim as claimInCookies, guestSetCookieHeaderOf } from '#lib/board/guest-cookie'
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'

@@ -120,7 +120,7 @@ export const exemptFiles = {
     'lib/events/changes/store-dependent-records.ts',
     // People with a role, and the viewer's own name.
     'lib/events/roles/store.ts',
-    'lib/board/store/read.ts',
+    'lib/board/store/identities.ts',
     // Compares a name, and returns none.
     'lib/board/store/anonymize.ts',
   ],

@@ -35,7 +35,7 @@ export function ClosingRound(): ReactNode {
   const mayWrite = useMayWriteTakeaway()
   const all = useBoard(({ view }) => view.closing) ?? []
   const own = useBoard(({ me }) => me?.takeaway)
-  const unrated = useBoard(({ me }) => me?.rating === null)
+  const unrated = useBoard(({ me }) => me?.rating === null && !me.ratedElsewhere)
   const refused = useBoard(({ refusals }) => takeawayErrorKey in refusals)
   const [editing, setEditing] = useState(false)
   const title = useRef<HTMLHeadingElement>(null)

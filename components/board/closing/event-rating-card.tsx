@@ -25,6 +25,7 @@ export function EventRatingCard(): ReactNode {
   )
   const cancelled = useBoard((state) => state.view.cancelled)
   const ratings = useBoard((state) => state.view.ratings)
+  const ratedElsewhere = useBoard(({ me }) => me?.ratedElsewhere && me.rating === null)
   const summary = ratingText(ratings)
   if (cancelled || (!asked && !summary)) return null
   return (
@@ -32,6 +33,7 @@ export function EventRatingCard(): ReactNode {
       <h2 id="rate-title" className="text-title">
         {asked ? t('Was the hour worth your time?') : t('How people rated the hour')}
       </h2>
+      {asked && ratedElsewhere ? <p>{t('Your rating is saved.')}</p> : null}
       {asked ? <RatingScale values={ratings.values} /> : null}
       {summary || asked ? (
         <p className="fact text-muted">{summary || t('We don’t show who gave which rating.')}</p>

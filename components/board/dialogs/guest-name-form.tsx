@@ -1,35 +1,28 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { forgetCallLink } from '#components/events/remembered-call-link.ts'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { t } from '#lib/translation/t'
 
 /** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
 export function GuestNameForm({ close }: { close: () => void }): ReactNode {
-  const { run, boardId } = useBoardLive()
+  const { run } = useBoardLive()
+  const leave = useLeaveBoard('leave')
   const name = useBoard(({ me }) => me?.name ?? '')
   const isClosed = useBoard(({ view }) => view.stage === 'closed')
-  const [errors, setErrors] = useState<{ name?: string[]; leave?: string }>({})
+  const [errors, setErrors] = useState<string[]>([])
 
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
     const typed = String(new FormData(event.currentTarget).get('name')).trim()
-    if (!typed) return setErrors({ name: [t('Enter your name.')] })
+    if (!typed) return setErrors([t('Enter your name.')])
     const outcome = await run({ type: 'change-name', name: typed }, 'name')
     if (outcome.ok) close()
-    else setErrors({ name: [outcome.refusal.message] })
-  }
-
-  async function leave(): Promise<void> {
-    const outcome = await leaveBoard(boardId)
-    if (!outcome.ok) return setErrors({ leave: outcome.refusal.message })
-    forgetCallLink(boardId)
-    // Reload, so that no data of the previous guest stays on the page.
-    location.reload()
+    else setErrors([outcome.refusal.message])
   }
 
   return (
@@ -42,7 +35,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           autoComplete="name"
           maxLength={60}
           defaultValue={name}
-          errors={errors.name}
+          errors={errors}
         />
         <div className="flex flex-wrap gap-3">
           <Button type="submit">{t('Save name')}</Button>
@@ -63,11 +56,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           <Button size="small" variant="secondary" onClick={() => void leave()}>
             {t('Join as someone else')}
           </Button>
-          {errors.leave ? (
-            <p role="alert" className="refusal">
-              {errors.leave}
-            </p>
-          ) : null}
+          <RefusalMessage place="leave" />
         </section>
       )}
     </>

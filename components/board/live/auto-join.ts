@@ -87,10 +87,10 @@ export function createBoardAutoJoiner(
       const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut() : { code, message, ...(fields && { fields }) }
     },
-    /** Stores the viewer's own state. If a member's state becomes null, they were signed out while disconnected. */
+    /** Stores the viewer's own state. If it becomes null, their session or seat ended while they were disconnected. */
     applyMe(me: Me | null): void {
       const before = store.server().me
-      if (before && !before.guest && !me) store.signOut()
+      if (before && !me) store.signOut()
       store.applyMe(me)
     },
   }

@@ -27,7 +27,7 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<S
 /** Joins the board. `guest.id` becomes the participant's id, so a retry must send the same id. */
 export function joinBoard(
   boardId: Id,
-  guest: { id: Id; name: string; member?: true; watching?: true },
+  guest: { id: Id; name: string; member?: true; watching?: true; merge?: true },
 ): Promise<Outcome> {
   return awaitRequestOutcome(postJson(paths.api.boardParticipants(boardId), guest))
 }
@@ -35,6 +35,11 @@ export function joinBoard(
 /** Signs this browser's guest out of the board, so that someone else can join from it. */
 export function leaveBoard(boardId: Id): Promise<Outcome> {
   return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId), {}))
+}
+
+/** Makes this browser forget whose link it has opened. Its guest stays. */
+export function forgetSeat(slug: string): Promise<Outcome> {
+  return awaitRequestOutcome(postJson(paths.api.forgetSeat(slug), {}))
 }
 
 async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {

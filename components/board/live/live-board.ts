@@ -54,6 +54,7 @@ export function createBoardLive(
   const store = createBoardStore({ view, me, present, meeting }, viewer, clock.now, fixedTable)
   let guestId: Id | null = null
   let hasReachedServer = false
+  let seatAdmission: Promise<Outcome> | null = null
   let whenJoined: (() => void) | null = null
 
   const outbox = createCommandOutbox({
@@ -234,6 +235,15 @@ export function createBoardLive(
 
   /** Sends a command and applies it optimistically. `place` is the key of the UI element that shows any error. */
   function run(draft: CommandDraft, place: string): Promise<Outcome> {
+    const { me, viewer } = store.get()
+    if (me || viewer.seat?.state !== 'named') return runOrAskToJoin(draft, place)
+
+    // The first press admits a browser that has a seat. Presses in the meantime wait for it, so that none is lost.
+    seatAdmission ??= join(viewer.seat.name)
+    return seatAdmission.then(() => runOrAskToJoin(draft, place))
+  }
+
+  function runOrAskToJoin(draft: CommandDraft, place: string): Promise<Outcome> {
     const command = commandOf(draft)
     const verdict = predictResult(command)
     store.clearRefusal(place)
@@ -246,6 +256,29 @@ export function createBoardLive(
     }
     store.refuse(place, { code, message }, command)
     return Promise.resolve({ ok: false, refusal: { code, message } })
+  }
+
+  /** Joins as a guest, with a seat or with the board's code, then runs the command that prompted the user to join. */
+  async function join(name: string, code?: string): Promise<Outcome> {
+    guestId ??= newId()
+    // Contact the server once before joining, to get the browser's id cookie. If the response to the join is lost,
+    // the server recognizes the retry by that cookie.
+    if (!hasReachedServer) await refetchBoard()
+    const { member } = store.get().viewer
+    const who = member ? { name: member.name, member: true as const } : { name }
+    const outcome = await server.join({ id: guestId, ...who, ...(code && { code }) })
+    if (!outcome.ok) {
+      if (outcome.refusal.code !== 'unreachable') guestId = null
+      return outcome
+    }
+    // If the server still doesn't know us after joining, the browser has dropped the cookie.
+    if ((await refetchBoard()) && !store.server().me) return { ok: false, refusal: noCookiesRefusal() }
+    connection.restart(true)
+    for (const [place, { code }] of Object.entries(store.get().refusals))
+      if (code === 'not-admitted') store.clearRefusal(place)
+    whenJoined?.()
+    whenJoined = null
+    return outcome
   }
 
   return {
@@ -270,28 +303,9 @@ export function createBoardLive(
     /** Sends a join that counts as taking part. It unlocks private notes for someone who came early or only watched. */
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),
-    /** Joins as a guest or with the board's code, then runs the command that prompted the user to join. */
-    async join(name: string, code?: string): Promise<Outcome> {
-      guestId ??= newId()
-      // Contact the server once before joining, to get the browser's id cookie. If the response to the join is lost,
-      // the server recognizes the retry by that cookie.
-      if (!hasReachedServer) await refetchBoard()
-      const { member } = store.get().viewer
-      const who = member ? { name: member.name, member: true as const } : { name }
-      const outcome = await server.join({ id: guestId, ...who, ...(code && { code }) })
-      if (!outcome.ok) {
-        if (outcome.refusal.code !== 'unreachable') guestId = null
-        return outcome
-      }
-      // If the server still doesn't know us after joining, the browser has dropped the cookie.
-      if ((await refetchBoard()) && !store.server().me) return { ok: false, refusal: noCookiesRefusal() }
-      connection.restart(true)
-      for (const [place, { code }] of Object.entries(store.get().refusals))
-        if (code === 'not-admitted') store.clearRefusal(place)
-      whenJoined?.()
-      whenJoined = null
-      return outcome
-    },
+    join,
+    /** Makes this browser's guest and its seat one participant. */
+    mergeIntoSeat: (name: string): Promise<Outcome> => server.join({ id: newId(), name, merge: true }),
     /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
     start(): () => void {
       store.setPending(outbox.list(), false)

@@ -3,6 +3,7 @@ import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
+import type { BoardSeat } from '#lib/board/queries'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
 import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
@@ -29,6 +30,10 @@ export type Viewer = {
   member: { id: Id; name: string } | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */
   invitedName?: string | undefined
+  /** The seat whose link a visitor has opened, as it was when the page loaded. */
+  seat?: BoardSeat | null
+  /** The viewer has a seat, or waits for one. */
+  hasRsvp?: boolean
   moderator: boolean
   going: boolean
   checkedIn?: boolean
@@ -238,13 +243,15 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       server = { ...server, me }
       recompute(text === null ? {} : { news: announcement(text, 'own') })
     },
-    /** Handles a sign-out: deletes the drafts, and treats the viewer as a visitor from now on. */
+    /** Handles the end of a session or seat: deletes the drafts, and treats the viewer as a visitor from now on. */
     signOut(): void {
-      if (!viewer.member) return
+      const { member, seat } = viewer
+      if (!member && !seat) return
       deleteAllDrafts()
       viewer = { member: null, moderator: false, going: false }
       server = { ...server, me: null }
-      recompute({ viewer, signedOut: true, news: announcement(t('You’re signed out.'), 'own') })
+      const news = announcement(member ? t('You’re signed out.') : t('Your link no longer works.'), 'own')
+      recompute({ viewer, signedOut: member !== null, news })
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => recompute({ pending, stuck }),
     setConnectionState(nextState: ConnectionState): void {

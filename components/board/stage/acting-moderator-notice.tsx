@@ -14,7 +14,7 @@ import { t } from '#lib/translation/t'
 export function ActingModeratorNotice(): ReactNode {
   const deputyId = useBoard((state) => state.view.deputyId)
   const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)
-  const mine = useBoard((state) => deputyId !== null && state.me?.id === deputyId)
+  const mine = useBoard((state) => deputyId !== null && state.me?.id === deputyId && state.me.moderator)
   const away = useBoard((state) => state.away && state.view.stage !== 'closed')
   const begun = useBoard((state) => state.view.stage !== 'before')
   const anybody = useBoard((state) => state.longAway)

@@ -58,7 +58,7 @@ export function NameAndAdmissionCodeForm({
 
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
-    const name = input('name')?.value.trim() ?? ''
+    const name = input('name')?.value.trim() ?? store.get().viewer.seat?.name ?? ''
     const code = input('code')?.value.trim() ?? ''
     if (asksName && !name) return showError('name', t('Enter your name.'))
     if (asksCode && !code) return showError('code', t('Enter the board code. The moderator has it.'))
@@ -84,7 +84,7 @@ export function NameAndAdmissionCodeForm({
     <form ref={form} className="board-join needs-script" noValidate onSubmit={(event) => void send(event)}>
       <p className="board-join-lead">{lead}</p>
       <p className="board-join-word">
-        {asksName
+        {store.get().viewer.member === null
           ? tRich('Join as a guest, or <link>sign in</link>.', { link: <a href={signIn} /> })
           : t('To join, you need the board code or an RSVP.')}
       </p>

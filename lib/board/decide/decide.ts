@@ -26,6 +26,7 @@ import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'
 import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rules'
+import { boardAsSeatKnowsIt } from '#lib/board/rules/seat'
 import { checkConflictWithVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import {
@@ -52,6 +53,7 @@ import {
   type SystemCommand,
   setTextOrNameHidden,
 } from './people.ts'
+import { admitSeat, recordWritingBrowser } from './seat.ts'
 
 /**
  * The sender of a command: a participant or the site itself. The role is read while the board is locked. The optional
@@ -68,6 +70,8 @@ type ParticipantActor = {
   standIn?: ActingModeratorFacts
   sources?: Sources
   office?: ReadonlySet<Id>
+  /** The sender's browser, if they are known only by their seat. */
+  seatBrowser?: string | null
 }
 
 /**
@@ -82,24 +86,40 @@ export function decide(
 ): Result<BoardEvent[]> {
   const at = Math.max(now, board.lastAt)
   if (isSystemCommand(command)) return 'system' in by ? decideSystemCommand(board, command, at) : refuse('not-admitted')
-  if ('system' in by) return refuse('not-admitted')
-  const refused = refusalOfCommand(buildSituationForRuleChecks(board, by), command, at)
+  return 'system' in by ? refuse('not-admitted') : decideParticipantCommand(board, command, by, at)
+}
+
+function decideParticipantCommand(
+  board: Board,
+  command: BoardCommand,
+  by: ParticipantActor,
+  at: Instant,
+): Result<BoardEvent[]> {
+  const { seatBrowser = null } = by
+  const known = seatBrowser ? boardAsSeatKnowsIt(board, by.id, seatBrowser) : board
+
+  const refused = refusalOfCommand(buildSituationForRuleChecks(known, by), command, at)
   if (refused) return refused
-  const hidden =
+
+  const refusedByServer =
     checkConflictWithVotes(board, command) ??
     checkUndoConflict(board, command) ??
-    checkServerOnlyRules(board, command, by, at)
-  if (hidden) return refuse(hidden)
-  const events = eventsOfAcceptedCommand(board, command, by, at)
+    checkServerOnlyRules(known, command, by, at)
+  if (refusedByServer) return refuse(refusedByServer)
+
+  const events = eventsOfAcceptedCommand(known, command, by, at)
   const exceedsRole =
-    isOnlyActingModerator(board, by.id) &&
+    isOnlyActingModerator(known, by.id) &&
     !by.appointed &&
     checkActingModeratorLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
-  if (isRecordedInModeratorLog(command)) return ok(withModeratorLogEntry(board, command, by.id, events, at))
+
+  const written = recordWritingBrowser(board.participants.get(by.id), seatBrowser, events, at)
   // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
-  return ok(removesOthers ? withModeratorLogEntry(board, command, by.id, events, at) : events)
+  if (isRecordedInModeratorLog(command) || removesOthers)
+    return ok([...withModeratorLogEntry(board, command, by.id, events, at), ...written])
+  return ok([...events, ...written])
 }
 
 /**
@@ -162,6 +182,8 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return decideTimerCommand(board, command, at)
     case 'join':
       return joinParticipant(board, command, at)
+    case 'admit-seat':
+      return admitSeat(board, command, at)
     case 'attend':
       return ok(markAttended(board, command.participantId, command.occasion, at))
     case 'list':

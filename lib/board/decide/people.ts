@@ -24,6 +24,7 @@ export type SystemCommand =
   | { type: 'meeting-started'; id: Id }
   | { type: 'clear-attendance'; id: Id }
   | JoinCommand
+  | AdmitSeatCommand
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
   | { type: 'attend'; id: Id; participantId: Id; occasion: Occasion }
   | { type: 'list'; id: Id; participantId: Id }
@@ -39,6 +40,7 @@ export const SYSTEM_COMMANDS = {
   ...{ 'time-up': true, 'round-up': true, 'outcome-due': true, 'moderator-back': true, 'meeting-started': true },
   ...{
     join: true,
+    'admit-seat': true,
     attend: true,
     list: true,
     'claim-guest': true,
@@ -50,7 +52,7 @@ export const SYSTEM_COMMANDS = {
 } as const satisfies Record<SystemCommand['type'], true>
 
 /** Adds a participant to the board. `welcome` has the facts that decide whether they may join a restricted board. */
-type JoinCommand = {
+export type JoinCommand = {
   type: 'join'
   id: Id
   participantId: Id
@@ -61,6 +63,18 @@ type JoinCommand = {
   unlisted?: boolean
   welcome?: AdmissionFacts
 }
+
+/** Admits a browser that has a person's seat. `name` is their account's, and `typedName` the one that the browser sent. */
+export type AdmitSeatCommand = Omit<JoinCommand, 'type'> & {
+  type: 'admit-seat'
+  personId: Id
+  typedName: string
+  seat: { hasRole: boolean; expired: boolean }
+  browser: string
+  /** The browser's guest, who is merged into the participant next. */
+  guestId: Id | null
+}
+
 export type AdmissionFacts = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
 
 /**
@@ -72,7 +86,7 @@ export function joinParticipant(
   command: Extract<SystemCommand, { type: 'join' }>,
   at: Instant,
 ): Result<BoardEvent[]> {
-  const { participantId, personId, name } = command
+  const { participantId, personId } = command
   const sameId = board.participants.get(participantId)
   const here = personId === null ? sameId : (findParticipantByPersonId(board, personId) ?? sameId)
   if (here && here.removedAt !== null) return refuse('removed-from-board')
@@ -80,6 +94,11 @@ export function joinParticipant(
   const refused = checkAdmission(board, personId === null, command.welcome ?? {})
   if (refused) return refuse(refused)
   if (personId === null && !hasRoomForGuest(board)) return refuse('too-many-guests')
+  return ok(joinedEventsOf(command, at))
+}
+
+export function joinedEventsOf(command: Omit<JoinCommand, 'type'>, at: Instant): BoardEvent[] {
+  const { participantId, personId, name } = command
   const joined: BoardEvent = {
     type: 'joined',
     participantId,
@@ -88,7 +107,7 @@ export function joinParticipant(
     ...(command.unlisted && { unlisted: true }),
     at,
   }
-  return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
+  return command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined]
 }
 
 /** Records that a participant has opened the board, unless that is already recorded. */

@@ -174,8 +174,12 @@ export function evolve(board: Board, event: BoardEvent): Board {
       }
     case 'listed':
       return withParticipant(board, event.participantId, { listed: true })
-    case 'guest-renamed':
-      return withParticipant(board, event.participantId, { name: event.name })
+    case 'guest-renamed': {
+      const hasBoardName = board.participants.get(event.participantId)?.personId !== null
+      return withParticipant(board, event.participantId, { name: event.name, hasBoardName })
+    }
+    case 'written-in':
+      return withWritingBrowser(board, event)
     case 'guest-claimed':
       return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
     case 'guest-merged': {
@@ -191,7 +195,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { removedAt: null })
     case 'participant-forgotten': {
       const removedAt = board.participants.get(event.participantId)?.removedAt ?? event.at
-      const nameless = { ...RESET_ON_LEAVING, personId: null, name: '', removedAt, table: null }
+      const nameless = { ...RESET_ON_LEAVING, personId: null, name: '', removedAt, table: null, writtenIn: {} }
       const theirs = [...board.topics.values()].filter(
         ({ anonymous, authorId }) => anonymous && authorId === event.participantId,
       )
@@ -259,6 +263,8 @@ function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
 const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as const
 
 const NEW_PARTICIPANT = {
+  hasBoardName: false,
+  writtenIn: {},
   removedAt: null,
   hidden: false,
   moderates: false,
@@ -285,6 +291,15 @@ function withoutManualOrder(topics: Board['topics']): Board['topics'] {
 
 function mapValues<V>(rows: ReadonlyMap<Id, V>, change: (row: V) => V): ReadonlyMap<Id, V> {
   return new Map([...rows].map(([id, row]) => [id, change(row)]))
+}
+
+function withWritingBrowser(board: Board, event: Extract<BoardEvent, { type: 'written-in' }>): Board {
+  const writtenIn = { ...board.participants.get(event.participantId)?.writtenIn }
+  for (const key of event.keys) {
+    if (event.browser) writtenIn[key] = event.browser
+    else delete writtenIn[key]
+  }
+  return withParticipant(board, event.participantId, { writtenIn })
 }
 
 function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Board {

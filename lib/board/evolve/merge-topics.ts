@@ -1,6 +1,6 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
-import { type Ballot, type Board, type Id, type MergedVotes, votesSpent } from '#lib/board/model/state'
+import { type Ballot, type Board, type Id, isAuthorShown, type MergedVotes, votesSpent } from '#lib/board/model/state'
 import { paperVotesAvailable } from '#lib/board/rules/votes'
 
 /**
@@ -74,10 +74,11 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 }
 
 /** How many more votes this participant may have on a topic. */
-function extraVotesAllowedOnTopic({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
+function extraVotesAllowedOnTopic(board: Board, participantId: Id, topicId: Id): number {
+  const { settings, topics, ballots } = board
   const topic = topics.get(topicId)
-  // The ban on voting for one's own topic skips anonymous topics, where a drop in the count would reveal the author.
-  if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
+  // The ban on voting for one's own topic skips topics that don't show their author, whom a drop in the count would reveal.
+  if (!settings.selfVotes && topic?.authorId === participantId && isAuthorShown(board, topic)) return 0
   if (settings.stacking) return Number.POSITIVE_INFINITY
   return ballots.get(participantId)?.has(topicId) ? 0 : 1
 }

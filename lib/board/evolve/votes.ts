@@ -1,5 +1,5 @@
 import { withEntry, withoutEntry } from '#lib/board/model/immutable-maps'
-import { type Ballot, type Board, type Id, votesAreHidden } from '#lib/board/model/state'
+import { type Ballot, type Board, type Id, isAuthorShown, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge-topics.ts'
 
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
@@ -15,15 +15,14 @@ export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestI
 
 /**
  * Removes a participant's votes for their own topics if the board forbids them. Such votes arise when a guest is merged
- * with a member. They stay on anonymous topics and under the Chatham House Rule, where a drop in the count would reveal
- * the author.
+ * with a member. They stay on topics that don't show their author, whom a drop in the count would reveal.
  */
 export function withoutSelfVotes(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
-  if (!ballot || board.settings.selfVotes || board.settings.chathamHouse) return board.ballots
+  if (!ballot || board.settings.selfVotes) return board.ballots
   const own = [...ballot.keys()].filter((id) => {
     const topic = board.topics.get(id)
-    return topic?.authorId === participantId && !topic.anonymous
+    return topic?.authorId === participantId && isAuthorShown(board, topic)
   })
   return own.length === 0
     ? board.ballots

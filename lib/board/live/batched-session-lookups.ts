@@ -1,5 +1,7 @@
+import type { Claim } from '#lib/board/guest-cookie'
 import type { Id } from '#lib/board/model/state'
-import { type Identity, readPeopleOfSessions } from '#lib/board/store/read'
+import { type Identity, readIdentities } from '#lib/board/store/identities'
+import { admittedIdentityOf, lookupIdsOf, namedIdentityOf } from '#lib/board/write/identity-of-claim'
 import { db } from '#lib/db/client'
 
 type Identify = (boardId: Id, sessionId: Id | null) => Promise<Identity | null>
@@ -72,8 +74,19 @@ export function createSessionLookupBatcher(read: Read): Identify {
 // Stored on globalThis to get one per process, because each Next.js bundle has its own copy of this module.
 const shared = globalThis as { __quorumIdentify?: Identify }
 shared.__quorumIdentify ??= createSessionLookupBatcher((boardId, sessionIds) =>
-  readPeopleOfSessions(db(), boardId, sessionIds),
+  readIdentities(db(), boardId, sessionIds),
 )
 
-/** Looks up a session's member and their role on this board. Resolves to null if the session has ended. */
+/** Looks up the person behind a session or an RSVP. Resolves to null if it has ended. */
 export const identifySession: Identify = shared.__quorumIdentify
+
+/** The person whom a claim names, even if their browser isn't admitted yet. */
+export async function identifyNamedPerson(boardId: Id, claim: Claim): Promise<Identity | null> {
+  const found = lookupIdsOf(claim).map(async (id) => [id, await identifySession(boardId, id)] as const)
+  return namedIdentityOf(claim, new Map(await Promise.all(found)))
+}
+
+/** The person who views a board: the signed-in member, or the guest whose seat admitted this browser. */
+export async function identifyViewer(boardId: Id, claim: Claim): Promise<Identity | null> {
+  return admittedIdentityOf(claim, await identifyNamedPerson(boardId, claim))
+}

@@ -5,7 +5,7 @@ import { type Presence, presenceTracker } from '#lib/board/write/presence-tracke
 import { renamePersonOnBoards } from '#lib/board/write/rename-person'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/notify-and-listen'
-import { identifySession } from './batched-session-lookups.ts'
+import { identifyViewer } from './batched-session-lookups.ts'
 import { Room } from './board-broadcaster.ts'
 import type { Reader } from './connected-client.ts'
 import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './server-sent-events.ts'
@@ -95,7 +95,7 @@ export class Hub {
     this.#rooms.get(boardId)?.noteVersion(Number(version) || null)
   }
 
-  /** Handles the notification that a person's sessions, role or name may have changed. */
+  /** Handles the notification that a person's sessions, seat, role or name may have changed. */
   #onPersonNotification(personId: Id): void {
     this.#recheckSessions(personId)
     renamePersonOnBoards(personId).catch((error: unknown) =>
@@ -160,7 +160,7 @@ export class Hub {
     }
   }
 
-  /** Checks the sessions behind one person's streams again, or behind all streams if null. Ends signed-out ones. */
+  /** Checks the sessions and seats behind one person's streams again, or behind all streams if null. Ends signed-out ones. */
   #recheckSessions(personId: Id | null): void {
     for (const changedPeople of this.#changeCollectors) changedPeople.add(personId)
     for (const [boardId, room] of this.#rooms)
@@ -174,9 +174,10 @@ export class Hub {
   }
 
   async #recheckReader(boardId: Id, room: Room, reader: Reader): Promise<void> {
-    const who = await identifySession(boardId, reader.viewer.sessionId)
+    const who = await identifyViewer(boardId, reader.viewer)
     const before = reader.viewer.who
-    if (!who) return room.dismiss(reader, 'signed-out')
+    // A browser that has signed out may still have a seat. It gets that only on a new stream.
+    if (!who || (who.seat && !before?.seat)) return room.dismiss(reader, 'signed-out')
     reader.viewer = { ...reader.viewer, who }
     if (before?.moderator !== who.moderator || before.checkedIn !== who.checkedIn) room.refreshAccess()
   }

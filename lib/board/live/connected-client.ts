@@ -1,22 +1,32 @@
+import type { Claim } from '#lib/board/guest-cookie'
+import { rowsOfAuthor } from '#lib/board/model/immutable-maps'
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countRemovedTopics, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
+import { countRemovedTopics, remainingLineQuotaOf } from '#lib/board/rules/limits'
 import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
-import type { Identity } from '#lib/board/store/read'
+import { boardAsSeatKnowsIt } from '#lib/board/rules/seat'
+import type { Identity } from '#lib/board/store/identities'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
 import { secretTopicsCacheKey } from '#lib/board/view/secret-topics'
+import type { Me } from '#lib/board/view/view'
 import { privateViewWithAdmissionCode } from '#lib/board/write/admission-code'
+import { seatBrowserOf } from '#lib/board/write/identity-of-claim'
 import { encodeFrame, type StreamEndReason } from './server-sent-events.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
 export type Sink = { write(bytes: Uint8Array): void; backlog(): number; end(): void; drop(): void }
 
-/** The viewer of a board: a member by session, or a guest by cookie. */
-export type Viewer = { sessionId: Id | null; who: Identity | null; guest: Id | null }
+/** The viewer of a board: their cookies, and the person behind their session or seat. */
+export type Viewer = Claim & { who: Identity | null }
 
 /** What a viewer may see and do on a board. `participant` is set if they have joined. */
-export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Participant | undefined }
+export type ViewerAccess = {
+  kind: ViewKind
+  moderator: boolean
+  participant: Participant | undefined
+  seatBrowser: string | null
+}
 
 /** How many bytes a reader may fall behind before it is disconnected. The client reconnects and resumes. */
 const maxBacklogBytes = 64 * 1024
@@ -30,23 +40,36 @@ export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): Vie
   const id = who ? participantIdsByPersonId(board).get(who.personId) : guest
   const found = id ? board.participants.get(id) : undefined
   const participant = who || found?.personId === null ? found : undefined
-  const moderator = viewerModerates(board, viewer, participant)
+  const seatBrowser = seatBrowserOf(viewer, who)
+  const moderator = who?.moderator === true || moderatesThisBoard(board, participant, seatBrowser)
   const kind = viewKind(
     board,
     { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true },
     over,
   )
-  return { participant, moderator, kind }
+  return { participant, moderator, kind, seatBrowser }
 }
 
-/** Whether a viewer moderates: as a moderator of the event, of this board only, or as acting moderator. */
-function viewerModerates(board: Board, { who }: Viewer, participant: Participant | undefined): boolean {
-  return who?.moderator === true || moderatesThisBoard(board, participant)
+/** What only this viewer sees, such as their own votes. Null if they have not joined. */
+export function privateViewOf(boardId: Id, board: Board, access: ViewerAccess): Me | null {
+  const { participant, moderator } = access
+  if (!participant) return null
+
+  const me = privateViewWithAdmissionCode(boardId, boardForPrivateView(board, access), participant.id, moderator)
+  return me && me.rating !== participant.rating ? { ...me, ratedElsewhere: true } : me
+}
+
+function boardForPrivateView(board: Board, { participant, seatBrowser }: ViewerAccess): Board {
+  if (!participant || !seatBrowser) return board
+
+  // A private view needs no other participant, and copying them all for each client would be slow in a full room.
+  const participants = new Map([[participant.id, participant]])
+  return boardAsSeatKnowsIt({ ...board, participants }, participant.id, seatBrowser)
 }
 
 /** Whether a connected client is a moderator of the event or of this board. Acting moderators don't count. */
 export function isModerator({ access, viewer }: Pick<Reader, 'access' | 'viewer'>): boolean {
-  return viewer.who?.moderator === true || access.participant?.moderates === true
+  return viewer.who?.moderator === true || (access.participant?.moderates === true && !access.seatBrowser)
 }
 
 const memberIds = new WeakMap<Board['participants'], ReadonlyMap<Id, Id>>()
@@ -100,14 +123,17 @@ export class Reader {
    * Encodes the participant's private view as a `me` frame. Returns null if that view has not changed. The view's
    * inputs are compared first, so that an unchanged view is usually not computed.
    */
-  privateViewFrame(boardId: Id, board: Board): Uint8Array | null {
+  privateViewFrame(boardId: Id, wholeBoard: Board): Uint8Array | null {
+    const board = boardForPrivateView(wholeBoard, this.access)
     const id = this.access.participant?.id
     const { moderator } = this.access
     const round = thumbVoteAtTable(board, tableNumberOf(this.access.participant))
     const ballot = id ? board.ballots.get(id) : undefined
     const left = id
       ? [
-          remainingTopicQuotaOf(board, id, moderator),
+          rowsOfAuthor(board.topics, id)
+            .map((topic) => topic.id)
+            .join(),
           remainingLineQuotaOf(board, id, moderator),
           hiddenTextsCacheKey(board, id),
           secretTopicsCacheKey(board, id),
@@ -131,7 +157,7 @@ export class Reader {
     ]
     if (this.#me && sources.every((source, index) => source === this.#sources[index])) return null
     this.#sources = sources
-    const me = id ? privateViewWithAdmissionCode(boardId, board, id, moderator) : null
+    const me = privateViewOf(boardId, wholeBoard, this.access)
     const text = JSON.stringify(me)
     if (text === this.#me) return null
     this.#me = text

@@ -20,6 +20,8 @@ type PlainEvent =
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
   | { type: 'attended' | 'attended-early' | 'listed'; participantId: Id }
+  /** Updates `Participant.writtenIn`. Without a browser, it removes the keys. */
+  | { type: 'written-in'; participantId: Id; keys: readonly string[]; browser?: string | null }
   | { type: 'participant-removed'; participantId: Id }
   | { type: 'participant-forgotten'; participantId: Id }
   | { type: 'participant-readmitted'; participantId: Id }
@@ -111,14 +113,15 @@ type ModeratorLogEvent =
 /** One change to a board, including names and texts. Its time `at` is never before the previous event's. */
 export type BoardEvent = (PlainEvent | ModeratorLogEvent) & { at: Instant }
 
-type TextField = 'name' | 'title' | 'details' | 'text'
+type TextField = 'name' | 'title' | 'details' | 'text' | 'browser'
 type WithoutTexts<E> = E extends unknown ? Omit<E, TextField> : never
 
-/** An event as it is stored in the log: without names and texts, so that a person's data can be deleted. */
+/** An event as it is stored in the log: without names, texts and browsers, so that a person's data can be deleted. */
 export type LoggedEvent = WithoutTexts<BoardEvent>
 
 export function withoutNamesAndTexts(event: BoardEvent): LoggedEvent {
-  const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...EMPTY_TEXTS, ...event }
+  const whole = { ...EMPTY_TEXTS, browser: null, ...event }
+  const { name: _name, title: _title, details: _details, text: _text, browser: _browser, ...rest } = whole
   return rest as LoggedEvent
 }
 

@@ -10,6 +10,25 @@ export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V
   return { put, gone }
 }
 
+// Cached per map, since the rows are looked up for every connected client.
+const rowsByAuthor = new WeakMap<object, Map<Id, unknown[]>>()
+
+/** The topics or lines that a participant wrote, including removed ones. */
+export function rowsOfAuthor<Row extends { authorId: Id }>(rows: ReadonlyMap<Id, Row>, authorId: Id): readonly Row[] {
+  let groups = rowsByAuthor.get(rows)
+  if (!groups) {
+    // Not `Map.groupBy`: the practice board runs this in browsers, and Safari has it only since 17.4.
+    groups = new Map()
+    for (const row of rows.values()) {
+      const group = groups.get(row.authorId)
+      if (group) group.push(row)
+      else groups.set(row.authorId, [row])
+    }
+    rowsByAuthor.set(rows, groups)
+  }
+  return (groups.get(authorId) ?? []) as Row[]
+}
+
 export function withEntry<V>(map: ReadonlyMap<Id, V>, id: Id, value: V): ReadonlyMap<Id, V> {
   return new Map(map).set(id, value)
 }

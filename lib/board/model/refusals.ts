@@ -22,6 +22,7 @@ export const refusalMessages = perLanguage(
       'wrong-code': ['forbidden', t('That code doesn’t work here. Check it, or ask the moderator.')],
       'code-needed': ['forbidden', t('You need a code to join this board. Ask the moderator for it.')],
       'guests-not-allowed': ['forbidden', t('Only members can join this board. Sign in first.')],
+      'sign-in-needed': ['forbidden', t('Your link isn’t enough to join this board here. Sign in first.')],
       'too-many-guests': ['conflict', t('This board can’t take more guests. Sign in to join.')],
       'not-moderator': ['forbidden', t('Only a moderator can do that.')],
       'not-yours': ['forbidden', t('Only the person who wrote this can change it.')],

@@ -36,7 +36,9 @@ export const boardParams = z.object({ boardId: z.uuid().toLowerCase() })
 
 /** The request body for joining a board. */
 export const participantBody = z.strictObject({
-  id: id.describe('A UUID that the client makes. It becomes the participant’s id.'),
+  id: id.describe(
+    'A UUID that the client makes. It becomes the id of a new participant. The answer has the id to use.',
+  ),
   name: participantName,
   member: z
     .literal(true)
@@ -57,7 +59,11 @@ export const participantBody = z.strictObject({
     .string()
     .max(200, { error: tLater('That token is too long.') })
     .optional()
-    .describe('The token of a guest’s personal link to the call, so that they count as one person. It admits no one.'),
+    .describe('The token of a guest’s personal link. Every client that joins with it is the same participant.'),
+  merge: z
+    .literal(true)
+    .optional()
+    .describe('Merges the guest who joined from this client into the participant of the personal link.'),
 })
 
 const topicRef = { id, topicId: id }

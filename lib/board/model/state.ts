@@ -130,9 +130,11 @@ export function shownTitleOf({ title, takenBack }: Pick<Topic, 'title' | 'takenB
 
 export type Participant = {
   id: Id
-  /** The member's id, or null if the participant is a guest. */
+  /** The person who joined by their session or seat. Null for a guest who only gave a name. */
   personId: Id | null
   name: string
+  /** The person chose `name` for this board, so it doesn't follow their account's name. */
+  hasBoardName: boolean
   joinedAt: Instant
   removedAt: Instant | null
   /** A moderator has hidden the name. */
@@ -157,6 +159,8 @@ export type Participant = {
   rating: number | null
   /** The table that the participant chose. In a split room, people without one see table 1 but can't vote there. */
   table: number | null
+  /** For each thing that was written with the seat, the browser that wrote it. See rules/seat.ts. */
+  writtenIn: Readonly<Record<string, string>>
 }
 
 /** One participant's votes by topic. Entries are never 0. */
@@ -336,6 +340,12 @@ export function isHiddenUntilVoting(
 /** Whether only moderators may learn now who proposed topics. */
 export function authorsAreHidden({ phase, settings }: Pick<Board, 'phase' | 'settings'>): boolean {
   return settings.authorsHidden && !votingHasEnded(phase)
+}
+
+/** Whether other participants see now who proposed this topic. */
+export function isAuthorShown(board: Pick<Board, 'stage' | 'phase' | 'settings'>, topic: Topic): boolean {
+  if (topic.anonymous || board.settings.chathamHouse) return false
+  return !isHiddenUntilVoting(board, topic) && !authorsAreHidden(board)
 }
 
 /** How many of their votes a participant has used. Votes on discussed or removed topics don't count as used. */

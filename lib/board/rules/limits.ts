@@ -1,3 +1,4 @@
+import { rowsOfAuthor } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
 import { findLine, findTopic } from '#lib/board/model/state'
 
@@ -48,13 +49,13 @@ export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-g
 
 export function remainingTopicQuotaOf(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
   const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
-  return Math.max(0, topics - countByAuthor(board.topics, participantId))
+  return Math.max(0, topics - rowsOfAuthor(board.topics, participantId).length)
 }
 
 /** How many lines this participant may still write. Lines on removed topics count, removed lines do not. */
 export function remainingLineQuotaOf(board: BoardWith<'lines'>, participantId: Id, moderator: boolean): number {
   const { lines } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
-  return Math.max(0, lines - countByAuthor(board.lines, participantId))
+  return Math.max(0, lines - rowsOfAuthor(board.lines, participantId).length)
 }
 
 type BoardWith<K extends 'topics' | 'lines'> = Pick<Board, K | 'participants'>
@@ -89,18 +90,4 @@ export function countRemovedTopics(topics: Board['topics']): number {
   for (const { status } of topics.values()) if (status === 'removed') count += 1
   removals.set(topics, count)
   return count
-}
-
-type Rows = ReadonlyMap<Id, { authorId: Id }>
-
-// Caches the number of topics or lines per author for each board state. Every connected client needs it.
-const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
-
-function countByAuthor(rows: Rows, authorId: Id): number {
-  const cached = counted.get(rows)
-  if (cached) return cached.get(authorId) ?? 0
-  const counts = new Map<Id, number>()
-  for (const row of rows.values()) counts.set(row.authorId, (counts.get(row.authorId) ?? 0) + 1)
-  counted.set(rows, counts)
-  return counts.get(authorId) ?? 0
 }

@@ -1,4 +1,5 @@
-import type { Privacy, Settings, Stage } from '#lib/board/model/state'
+import type { Participant, Privacy, Settings, Stage } from '#lib/board/model/state'
+import { writtenKeys } from './seat.ts'
 
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
@@ -62,13 +63,20 @@ export function seesNames({ settings }: { settings: { chathamHouse: boolean } },
   return kind !== 'public' && !settings.chathamHouse
 }
 
-/** Whether a participant moderates this board only: they were made a moderator on it, or are its acting moderator. */
+/**
+ * Whether a participant moderates this board only: they were made a moderator on it, or are its acting moderator. With a
+ * seat, only the browser that took over moderates.
+ */
 export function moderatesThisBoard(
   board: { deputy: { id: string } | null },
-  participant: { id: string; moderates: boolean; removedAt: number | null } | undefined,
+  participant: Participant | undefined,
+  seatBrowser: string | null = null,
 ): boolean {
   if (participant?.removedAt !== null) return false
-  return participant.moderates || board.deputy?.id === participant.id
+
+  const isActing = board.deputy?.id === participant.id
+  if (seatBrowser) return isActing && participant.writtenIn[writtenKeys.takeOver] === seatBrowser
+  return isActing || participant.moderates
 }
 
 /** Whether a participant is the acting moderator, and was not also made a moderator of this board. */

@@ -4,7 +4,7 @@ import type { TopicHistoryStep } from '#lib/board/view/topic-origin'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
-import type { Identity } from './read.ts'
+import type { Identity } from './identities.ts'
 import { epochMsSql } from './sql-tables-and-upserts.ts'
 
 export type TopicRef = { boardId: Id; topicId: Id }

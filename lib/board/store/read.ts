@@ -34,28 +34,15 @@ export type StoredBoard = {
   /** The event's revision. It changes with every edit, for example of the title or time. */
   revision: number
 }
-/** A signed-in person. `moderator` is true for organizers and for moderators of this event. */
-export type Identity = {
-  personId: Id
-  name: string
-  organizer: boolean
-  moderator: boolean
-  /** The person has a confirmed RSVP for the event. */
-  going: boolean
-  checkedIn?: boolean
-  /** The person's RSVP still awaits an organizer's approval. */
-  unapproved?: boolean
-  nameHidden: boolean
-}
 
 /** The stored record of an accepted command, from which a retry gets the same answer. */
 export type AcceptedCommand = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
 
 /**
  * The answer to an accepted command. `participantId` is the sender, or null if the server sent the command itself.
- * `joined` is set only in the first answer to a join, not on retries.
+ * `joined` is set only in the first answer to a join, not on retries. `seatBrowser` answers a join with a seat, for its cookie.
  */
-export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true }
+export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true; seatBrowser?: string }
 
 /** Locks a board until commit. False if there is no such board. Every change to a board needs this lock. */
 export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
@@ -116,8 +103,10 @@ const CARRIED = {
   carried: `CASE WHEN "carriedTopicId" IS NOT NULL THEN
     json_build_object('boardId', "carriedBoardId", 'topicId', "carriedTopicId", 'own', "carriedOwn") END`,
 }
-/** SQL for a participant's name: a member's current name from the Person table, or else the stored one. */
-const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "Participant"."personId"), "name")` }
+/** SQL for a participant's name: their account's current name, unless they have none or chose one for this board. */
+const NAME = {
+  name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "Participant"."personId" AND NOT "hasBoardName"), "name")`,
+}
 
 /**
  * Reads a whole board in one statement, so the result is consistent without a lock. Topics and lines are in order of
@@ -167,26 +156,6 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
   }
 }
 
-/** The people behind these sessions, with their roles for this board. Leaves out expired sessions. */
-export async function readPeopleOfSessions(
-  tx: Tx,
-  boardId: Id,
-  sessionIds: readonly Id[],
-): Promise<ReadonlyMap<Id, Identity>> {
-  if (sessionIds.length === 0) return new Map()
-  const rows = await tx.$queryRaw<(Identity & { sessionId: Id })[]>`
-    ${prepared} SELECT s."id" AS "sessionId", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
-      p."role" = 'organizer' OR m."personId" IS NOT NULL AS "moderator",
-      r."status" IS NOT DISTINCT FROM 'going' AS "going", r."awaitsApproval" IS TRUE AS "unapproved",
-      r."cameAt" IS NOT NULL AND e."checkInsRead" AS "checkedIn", p."nameHidden"
-    FROM "Session" s JOIN "Person" p ON p."id" = s."personId"
-    LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = ${boardId}::uuid
-    LEFT JOIN "Event" e ON e."id" = r."eventId"
-    LEFT JOIN "EventModerator" m ON m."personId" = p."id" AND m."eventId" = ${boardId}::uuid
-    WHERE s."id" = ANY(${sessionIds}::uuid[]) AND s."expiresAt" > clock_timestamp() AND p."removedAt" IS NULL`
-  return new Map(rows.map(({ sessionId, ...identity }) => [sessionId, identity]))
-}
-
 export async function readAcceptedCommands(
   tx: Tx,
   boardId: Id,
@@ -223,7 +192,7 @@ export async function findBoardIdsWithOutdatedName(
 ): Promise<{ boardId: Id; participantId: Id }[]> {
   return tx.$queryRaw<{ boardId: Id; participantId: Id }[]>`
     SELECT p."boardId", p."id" AS "participantId" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
-    WHERE p."personId" = ${personId}::uuid AND p."name" <> q."name" ORDER BY p."boardId"`
+    WHERE p."personId" = ${personId}::uuid AND p."name" <> q."name" AND NOT p."hasBoardName" ORDER BY p."boardId"`
 }
 
 /**

@@ -48,6 +48,7 @@ export const participantTable: SqlTable<Participant> = {
     id: 'uuid',
     personId: 'uuid',
     name: 'text',
+    hasBoardName: 'boolean',
     joinedAt: 'timestamptz',
     removedAt: 'timestamptz',
     hidden: 'boolean',
@@ -60,6 +61,7 @@ export const participantTable: SqlTable<Participant> = {
     spoke: 'int',
     rating: 'int',
     table: 'int',
+    writtenIn: 'jsonb',
   } satisfies Columns<Participant, Prisma.ParticipantScalarFieldEnum>,
   key: ['boardId', 'id'],
 }

@@ -23,3 +23,15 @@ export function disambiguateGuestName({ name, guest, hidden }: Named, people: re
   memberNamesCache.set(people, members)
   return members.has(normalizeName(name)) ? t('{name} (guest)', { name }) : name
 }
+
+// The normalized name of each person, cached because a page asks after every change.
+const normalizedNames = new WeakMap<Named, string>()
+
+/** Whether someone else among `people` shows this participant's name. */
+export function hasNamesake(me: { id: string; name: string }, people: readonly (Named & { id: string })[]): boolean {
+  const own = normalizeName(me.name)
+  return people.some((one) => {
+    if (!normalizedNames.has(one)) normalizedNames.set(one, normalizeName(one.name))
+    return one.id !== me.id && !one.hidden && normalizedNames.get(one) === own
+  })
+}

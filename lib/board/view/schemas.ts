@@ -222,6 +222,7 @@ const me = z.strictObject({
   topics: z.array(id).describe('Their own topics, in order of `position`.'),
   thumb: z.enum(['up', 'sideways', 'down']).nullable(),
   rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
+  ratedElsewhere: flag.describe('They rated it in another browser, and aren’t signed in here, so `rating` is null.'),
   takeaway: z.strictObject({ id, text: z.string() }).exactOptional().describe('Their takeaway of the closing round.'),
   code: z.string().exactOptional().describe('The admission code, if the board requires one. Only for moderators.'),
   hidden: z

@@ -1,6 +1,6 @@
 import type { Claim } from '#lib/board/guest-cookie'
 import type { EventStatus } from '#lib/board/model/state'
-import type { Identity } from '#lib/board/store/read'
+import type { Identity } from '#lib/board/store/identities'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto'
-import type { SystemCommand } from '#lib/board/decide/people'
+import type { JoinCommand, SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/guest-cookie'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import { countedIdsForThumbVote } from '#lib/board/rules/thumb-vote'
-import type { Identity } from '#lib/board/store/read'
+import type { Identity } from '#lib/board/store/identities'
 import { isAdmissionCode } from './admission-code.ts'
 
 /** A request to change a board: a command, joining, the sign-in of a guest, or a timer that is due. */
@@ -19,6 +19,7 @@ export type BoardRequest =
       name: string
       member?: true | undefined
       watching?: true | undefined
+      merge?: true | undefined
       code?: string | undefined
       browser: string | null
     }
@@ -70,7 +71,7 @@ export function joinCommandOf(
     code: typed,
     listed,
   }: { id: Id; participantId: Id; name: string; code?: string | undefined; listed: boolean },
-): SystemCommand {
+): JoinCommand {
   const isRight = typed !== undefined && isAdmissionCode(boardId, codeNumber, typed)
   const code = typed === undefined ? {} : { code: isRight ? ('right' as const) : ('wrong' as const) }
   const welcome = {
@@ -97,7 +98,7 @@ export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, 
   if (command.type === 'propose') return command.anonymous === true
   if (command.type !== 'carry-in') return false
   const source = sources.get(earlierTopicKey({ boardId: command.fromBoardId, topicId: command.fromTopicId }))
-  return source?.anonymous === true && who !== null && source.personId === who.personId
+  return source?.anonymous === true && who !== null && !who.seat && source.personId === who.personId
 }
 
 /** The id by which a retry is recognized. Null for a guest's sign-in, which needs none. */

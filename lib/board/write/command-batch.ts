@@ -2,7 +2,7 @@ import { clearEarlyAttendance, markAttended } from '#lib/board/decide/attendance
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
 import { findGuestToMerge, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
-import type { Claim } from '#lib/board/guest-cookie'
+import { type Claim, newSeatBrowser, senderKeyOf } from '#lib/board/guest-cookie'
 import { withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -12,6 +12,7 @@ import {
   findParticipantByPersonId,
   type Id,
   type Instant,
+  isRemovedByModerator,
   meetingHasEnded,
   type Participant,
 } from '#lib/board/model/state'
@@ -19,7 +20,8 @@ import type { Sources } from '#lib/board/rules/carry-over'
 import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#lib/board/rules/meeting-time'
 import { isPrivate, moderatesThisBoard, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
-import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'
+import type { Identity } from '#lib/board/store/identities'
+import type { AcceptedCommand, Answer, StoredBoard } from '#lib/board/store/read'
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -36,12 +38,16 @@ import {
   moderationAuditEntryOf,
   withCountedIds,
 } from './board-change-request.ts'
+import { admittedIdentityOf, seatBrowserOf } from './identity-of-claim.ts'
 
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
  * `office`: the organizers and the event's moderators. `room`: the participants who count for a quorum.
  */
 type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
+
+type JoinRequest = Extract<BoardRequest, { type: 'join' }>
+type SeatIdentity = Identity & Required<Pick<Identity, 'seat'>>
 
 /** A board as it was read while its row was locked. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & { meeting: MeetingTimes }
@@ -94,15 +100,15 @@ export class CommandBatch {
     this.#sources = sources
   }
 
-  /** Decides one request. `who` is the signed-in sender, or null if the request has no valid session. */
+  /** Decides one request. `who` is the person whom its session or seat names, if any. */
   decideRequest(request: BoardRequest, who: Identity | null): Result<Answer> {
     switch (request.type) {
       case 'command':
-        return this.command(request.command, who, request.claim)
+        return this.command(request.command, admittedIdentityOf(request.claim, who), request.claim)
       case 'join':
-        return this.#join(request, who)
+        return who?.seat ? this.#joinWithSeat(request, { ...who, seat: who.seat }) : this.#join(request, who)
       case 'claim':
-        if (who && this.#status !== 'cancelled') this.#claimGuest(who, request.claim)
+        if (who && !who.seat && this.#status !== 'cancelled') this.#claimGuest(who, request.claim)
         return ok(this.#answer(who && (this.#participant(who)?.id ?? null)))
       case 'due':
         return this.#decideDueCommand(request.command)
@@ -120,29 +126,31 @@ export class CommandBatch {
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
     const closed = bypassesChecks && this.#status !== 'draft' ? null : refuseIfCanceledOrDraft(this.#status, who)
     if (closed) return closed
-    if (who && !bypassesChecks) this.#claimGuest(who, claim)
+    const seatBrowser = seatBrowserOf(claim, who)
+    const isMember = who !== null && !who.seat
+    if (isMember && !bypassesChecks) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
-    if (!who && !me) return refuseNotJoined(claim)
+    if (!isMember && !me) return refuseNotJoined(claim)
     const before = this.#board
-    const moderator = who?.moderator === true || moderatesThisBoard(this.#board, me)
+    const moderator = who?.moderator === true || moderatesThisBoard(this.#board, me, seatBrowser)
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
     if (!moderator && this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
     const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
-    const actorFacts = { ...roles, standIn, started: this.#started, sources: this.#sources }
+    const actorFacts = { ...roles, standIn, seatBrowser, started: this.#started, sources: this.#sources }
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
     // Two commands don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
-    // when it opens, and a topic submitted with an RSVP, which has neither session nor guest cookie.
-    const countsAsAttendance = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
+    // when it opens, and a topic submitted with an RSVP, which has no cookie.
+    const countsAsAttendance = command.type !== 'set-done' && senderKeyOf(claim) !== null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
         : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, countsAsAttendance)
     // Moderators can hide and remove texts without joining the board.
     const done = me || bypassesChecks ? by(me?.id ?? null) : this.#withAutoJoin(who as Identity, by)
-    const moderation = done.ok && who && moderator ? moderationAuditEntryOf(command, before, me?.id ?? null) : null
+    const moderation = done.ok && isMember && moderator ? moderationAuditEntryOf(command, before, me?.id ?? null) : null
     if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
   }
@@ -162,7 +170,7 @@ export class CommandBatch {
     return this.#decide(command, { system: true }, hash, participantId)
   }
 
-  #join(request: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
+  #join(request: JoinRequest, who: Identity | null): Result<Answer> {
     const { claim, id, browser } = request
     const hash = commandHashOf(who ? { id } : { id, name: request.name, browser })
     const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))
@@ -179,22 +187,67 @@ export class CommandBatch {
     if (request.member && !who) return refuseSignedOut()
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
-    const { name, code, watching = false } = request
-    // `watching` means that the page joined automatically. Before the meeting it does so only when a member starts to
-    // write a topic, so showing that member in the list of people would reveal them as an author.
-    const listed = !watching || this.#occasion() !== null || who?.moderator === true
-    if (here) return this.#joinAgain(here, { listed, attends: !watching })
+    if (here) return this.#joinAgain(here, request, who)
+    const { name, code, watching } = request
+    const listed = this.#isListedBy(request, who)
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
     const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
   }
 
+  /** Joins as the participant of a seat. A browser that has a guest stays that guest, unless it asks for a merge. */
+  #joinWithSeat(request: JoinRequest, who: SeatIdentity): Result<Answer> {
+    const { claim } = request
+    const guest = this.#guest(claim.guest)
+    const isGuestHere = guest?.removedAt === null
+    const staysGuest = isGuestHere ? !request.merge : guest !== undefined && isRemovedByModerator(guest)
+    if (staysGuest || request.member) return this.#join(request, null)
+
+    const closed = refuseIfCanceledOrDraft(this.#status, who)
+    if (closed) return closed
+
+    const admitted = seatBrowserOf(claim, who)
+    const seatBrowser = admitted ?? newSeatBrowser(this.#boardId, request.browser)
+    const here = this.#participant(who)
+    const joined =
+      admitted && here
+        ? this.#joinAgain(here, request, who)
+        : this.#admitSeat(request, who, seatBrowser, isGuestHere ? guest.id : null)
+    return joined.ok ? ok({ ...joined.value, guest: true, seatBrowser }) : joined
+  }
+
+  /** Admits a new browser with a seat, and merges its guest, if it has one. */
+  #admitSeat(request: JoinRequest, who: SeatIdentity, browser: string, guestId: Id | null): Result<Answer> {
+    const { claim, id, name, code, watching } = request
+    const hash = commandHashOf({ id, browser })
+    const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))
+    if (earlierAnswer) return earlierAnswer
+
+    // Under the Chatham House Rule, the id must not tell whether a topic had put the person on the board already.
+    const participantId = this.#participant(who)?.id ?? (this.#board.settings.chathamHouse ? newId() : id)
+    const join = joinCommandOf(this.#boardId, this.#board, who, { id, participantId, name, code, listed: true })
+    const { personId, seat } = who
+    const command: SystemCommand = { ...join, type: 'admit-seat', personId, seat, typedName: name, browser, guestId }
+    const admitted = this.#decide(command, { system: true }, hash, participantId, !watching)
+    if (!admitted.ok) return admitted
+
+    if (guestId) this.#claimGuest(who, claim)
+    return ok({ ...this.#answer(participantId), joined: true })
+  }
+
+  /** Whether a join puts its sender on the list of people. */
+  #isListedBy({ watching }: JoinRequest, who: Identity | null): boolean {
+    // `watching` means that the page joined automatically. Before the meeting it does so only when a member starts to
+    // write a topic, so showing that member in the list of people would reveal them as an author.
+    return !watching || this.#occasion() !== null || who?.moderator === true
+  }
+
   /** Handles a join by an existing participant. Joining during the meeting marks them as taking part. */
-  #joinAgain(here: Participant, { listed, attends }: { listed: boolean; attends: boolean }): Result<Answer> {
+  #joinAgain(here: Participant, request: JoinRequest, who: Identity | null): Result<Answer> {
     if (here.removedAt !== null) return refuse('removed-from-board')
     const mark = (command: SystemCommand) => this.system(command, commandHashOf(command), here.id)
-    if (listed && !here.listed) mark({ type: 'list', id: newId(), participantId: here.id })
-    const occasion = attends ? this.#occasion() : null
+    if (this.#isListedBy(request, who) && !here.listed) mark({ type: 'list', id: newId(), participantId: here.id })
+    const occasion = request.watching ? null : this.#occasion()
     if (occasion && markAttended(this.#board, here.id, occasion, this.#now).length > 0)
       mark({ type: 'attend', id: newId(), participantId: here.id, occasion })
     return ok(this.#answer(here.id))
@@ -300,7 +353,8 @@ export class CommandBatch {
     const events = [...decided.value, ...seal, ...cleared, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
-    const answer = this.#answer(participantId)
+    const isSeat = !('system' in by) && by.seatBrowser
+    const answer = { ...this.#answer(participantId), ...(isSeat && { guest: true }) }
     const { id: commandId, type } = command
     this.entries.push({
       version,
@@ -323,6 +377,7 @@ export class CommandBatch {
 
   /** Each join gets a distinct timestamp, so that sorting by `joinedAt` gives the order of joining. */
   #timestampFor(command: BoardCommand | SystemCommand): Instant {
-    return command.type === 'join' ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
+    const joins = command.type === 'join' || command.type === 'admit-seat'
+    return joins ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
   }
 }

@@ -1,4 +1,5 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
+import { senderKeyOf } from '#lib/board/guest-cookie'
 import type { Id } from '#lib/board/model/state'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
@@ -14,7 +15,7 @@ const guests = { points: 20_000, duration: 600 }
 /** The limit for the guests of one IP address, so that they cannot use up the limit of all guests. */
 const guestsPerAddress = { points: 10_000, duration: 600 }
 
-/** Limits how fast participants may send commands to this process. Counts by signed session or guest cookie. */
+/** Limits how fast participants may send commands to this process. Counts by their signed cookie. */
 export class CommandRateLimiter {
   readonly #burst = new RateLimiterMemory(burst)
   readonly #hour = new RateLimiterMemory(hour)
@@ -27,9 +28,8 @@ export class CommandRateLimiter {
    */
   async admit(boardId: Id, request: BoardRequest, isRetry: boolean): Promise<Result<null>> {
     if (request.type === 'due' || request.type === 'claim') return ok(null)
-    const { sessionId, guest } = request.claim
-    const who = sessionId ?? guest
-    // Without a session or guest cookie only joining is possible, which is limited by IP address.
+    const who = senderKeyOf(request.claim)
+    // A visitor can only join, which is limited by IP address.
     if (who === null) return ok(null)
     const key = `${boardId} ${who}`
     const atOnce = await consumeRateLimitOrRefuse(
@@ -43,7 +43,7 @@ export class CommandRateLimiter {
       key,
       t('That was a lot in one hour. Please wait a while.'),
     )
-    if (!spread.ok || sessionId !== null) return spread
+    if (!spread.ok || request.claim.sessionId !== null) return spread
     const message = t('Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.')
     const from = request.type === 'command' ? request.from : undefined
     const near =

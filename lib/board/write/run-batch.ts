@@ -2,6 +2,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockEarlierTopics } from '#lib/board/store/carry-over'
+import { readIdentities } from '#lib/board/store/identities'
 import {
   type AcceptedCommand,
   type Answer,
@@ -11,7 +12,6 @@ import {
   readBoard,
   readEventModerators,
   readModeratorAwayMs,
-  readPeopleOfSessions,
   readQuorumParticipants,
   tryLockBoard,
 } from '#lib/board/store/read'
@@ -27,6 +27,7 @@ import {
   requestIdOf,
 } from './board-change-request.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
+import { lookupIdsOf, namedIdentityOf } from './identity-of-claim.ts'
 import { participantsConnectedLocally } from './presence-tracker.ts'
 
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
@@ -38,7 +39,9 @@ export async function runCommandBatch(
   requests: readonly BoardRequest[],
   cached: Board | null,
 ): Promise<BatchResult> {
-  const sessions = requests.flatMap((request) => (request.type === 'due' ? [] : (request.claim.sessionId ?? [])))
+  const senders = [
+    ...new Set(requests.flatMap((request) => (request.type === 'due' ? [] : lookupIdsOf(request.claim)))),
+  ]
   const ids = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
@@ -46,10 +49,10 @@ export async function runCommandBatch(
   // Only an organizer may create a draft event's board, and a missing board must be created before it can be locked. So
   // this one role check runs before the lock; all others run after it.
   const isSentByOrganizer = async () =>
-    [...(await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
+    [...(await readIdentities(tx, boardId, senders)).values()].some(({ organizer }) => organizer)
   const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
   if (!found) return { answers: requests.map(refuseNoSuchBoard), board: null }
-  const people = await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])
+  const people = await readIdentities(tx, boardId, senders)
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
   const batch = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
@@ -58,10 +61,9 @@ export async function runCommandBatch(
   })
   const refs = earlierTopicRefsOf(requests, found.board)
   if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
-  const answers = requests.map((request) => {
-    const sessionId = request.type === 'due' ? null : request.claim.sessionId
-    return batch.decideRequest(request, sessionId === null ? null : (people.get(sessionId) ?? null))
-  })
+  const answers = requests.map((request) =>
+    batch.decideRequest(request, request.type === 'due' ? null : namedIdentityOf(request.claim, people)),
+  )
   await saveCommandBatch(tx, boardId, batch)
   return { answers, board: batch.board }
 }

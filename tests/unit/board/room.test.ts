@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { Room } from '#lib/board/live/board-broadcaster'
 import type { Reader } from '#lib/board/live/connected-client'
 import type { Board, Id } from '#lib/board/model/state'
-import type { Identity } from '#lib/board/store/read'
+import type { Identity } from '#lib/board/store/identities'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import { Presence } from '#lib/board/write/presence-tracker'
 import { aBoard, act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'

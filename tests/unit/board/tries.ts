@@ -42,7 +42,10 @@ const sources: Sources = new Map(
 export type Choices = {
   topics: ReadonlyMap<Id, Pick<Topic, 'id' | 'status'> & { authorId?: Id }>
   lines: ReadonlyMap<Id, unknown>
-  participants: ReadonlyMap<Id, Pick<Participant, 'id' | 'moderates'> & { table?: number | null }>
+  participants: ReadonlyMap<
+    Id,
+    Pick<Participant, 'id' | 'moderates'> & Partial<Pick<Participant, 'table' | 'personId'>>
+  >
   acts: ReadonlyMap<Id, Pick<Act, 'id' | 'undone'>>
   rounds: ReadonlyMap<Id, Pick<Round, 'id' | 'endsAt' | 'actsAt'>>
   current: Current | null
@@ -184,6 +187,12 @@ function chosenFor(
         name: word,
         hidden: pick === 7,
       }
+    case 'admit-seat': {
+      const personId = `person-${who % 3}`
+      const here = [...board.participants.values()].find((one) => one.personId === personId)
+      const seat = { seat: { hasRole: false, expired: false }, browser: 'laptop', guestId: null }
+      return { type, id, participantId: here?.id ?? person(who), personId, name: word, typedName: word, ...seat }
+    }
     case 'claim-guest':
       return { type, id, guestId: person(who), personId: `person-${pick % 5}`, name: word, hidden: pick > 50 }
     case 'clear-attendance':

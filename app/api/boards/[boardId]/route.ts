@@ -1,5 +1,5 @@
 import { readBoard } from '#lib/board/api'
-import { clearGuestCookie, readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { clearGuestCookie, readClaim } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
@@ -7,7 +7,7 @@ import { handle } from '#lib/http/handler/handle-json-route'
 /** The board's current state, with only what the caller may see. */
 export const GET = handle(readBoard, async ({ request, params: { boardId } }) => {
   const cookies = request.headers.get('cookie')
-  const claim = await readSessionAndGuestCookies(cookies, boardId)
+  const claim = await readClaim(cookies, boardId)
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
   const headers = new Headers({ 'cache-control': 'no-store' })

@@ -14,11 +14,12 @@ import {
   currentSentForm,
   currentTheme,
 } from '#lib/auth/current-request'
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
-import { getBoard } from '#lib/board/queries'
+import { readClaim } from '#lib/board/guest-cookie'
+import { getBoard, getSeatOnBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
+import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
@@ -52,7 +53,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const { slug: asked } = await params
   const event = await readEvent(asked)
   if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.board(event.slug), await searchParams))
-  const claim = event ? await readSessionAndGuestCookies(await currentCookies(), event.id) : null
+  const claim = event ? await readClaim(await currentCookies(), event.id) : null
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok)
     return (
@@ -69,6 +70,8 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const viewer = {
     member,
     invitedName: seat?.name,
+    seat: await getSeatOnBoard(claim, event.id),
+    hasRsvp: seat !== null || isActiveRsvp(event.mine?.state),
     moderator: kind === 'moderator',
     going,
     checkedIn,

@@ -1,12 +1,12 @@
 import { commandBoard } from '#lib/board/api'
 import { runBoardCommand } from '#lib/board/commands'
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { readClaim } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
 /** Runs a participant's command. Answers after the commit, with the board's new version. */
 export const POST = handle(commandBoard, async ({ request, address, params: { boardId }, body }) =>
-  runBoardCommand(await readSessionAndGuestCookies(request.headers.get('cookie'), boardId), boardId, body, address),
+  runBoardCommand(await readClaim(request.headers.get('cookie'), boardId), boardId, body, address),
 )
 
 registerRouteBypassingNext(POST)

@@ -1,13 +1,10 @@
 import { readEarlier } from '#lib/board/api'
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { readClaim } from '#lib/board/guest-cookie'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The topics left open at earlier events, limited to those that the caller may see. */
 export const GET = handle(readEarlier, async ({ request, params: { boardId } }) => {
-  const earlier = await getEarlierTopics(
-    await readSessionAndGuestCookies(request.headers.get('cookie'), boardId),
-    boardId,
-  )
+  const earlier = await getEarlierTopics(await readClaim(request.headers.get('cookie'), boardId), boardId)
   return earlier.ok ? Response.json(earlier.value, { headers: { 'cache-control': 'no-store' } }) : earlier
 })

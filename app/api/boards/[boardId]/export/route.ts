@@ -1,11 +1,11 @@
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { readClaim } from '#lib/board/guest-cookie'
 import { exportBoard } from '#lib/export/api'
 import { getBoardExportFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** Downloads the board as a file, with only what the caller may see. */
 export const GET = handle(exportBoard, async ({ request, params: { boardId }, query }) => {
-  const claim = await readSessionAndGuestCookies(request.headers.get('cookie'), boardId)
+  const claim = await readClaim(request.headers.get('cookie'), boardId)
   const file = await getBoardExportFile(claim, boardId, query.format)
   if (!file.ok) return file
   const { name, type, text } = file.value

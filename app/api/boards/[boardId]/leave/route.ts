@@ -1,12 +1,13 @@
+import { expiredSeatCookie } from '#lib/auth/seat-cookie'
 import { leaveBoard } from '#lib/board/api'
 import { clearGuestCookie } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
 
-/** Handles the “Not you?” button: clears this browser's guest and seat cookies. The board doesn't change. */
+/** Handles the “Not you?” button: clears this browser's cookies for the guest, seat and invitation. The board doesn't change. */
 export const POST = handle(leaveBoard, async ({ params: { boardId } }) => {
   const headers = new Headers({ 'cache-control': 'no-store' })
-  for (const cookie of [clearGuestCookie(boardId), expiredInvitationCookie(boardId)])
+  for (const cookie of [clearGuestCookie(boardId), expiredSeatCookie(boardId), expiredInvitationCookie(boardId)])
     headers.append('set-cookie', cookie)
   return Response.json({ done: true }, { headers })
 })

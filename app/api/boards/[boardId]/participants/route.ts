@@ -1,9 +1,11 @@
+import { makeSeatCookie, withEarlierAdmission } from '#lib/auth/seat-cookie'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
-import { guestSetCookieHeaderOf, readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { type Claim, clearGuestCookie, guestSetCookieHeaderOf, readClaim } from '#lib/board/guest-cookie'
+import type { ParticipantBody } from '#lib/board/model/schema'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
-import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
+import { findSeatOfMeetingLink, linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 import {
@@ -14,37 +16,63 @@ import {
 } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 
-/** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
+/** Joins a board: as the signed-in member, with a seat, or as a guest with a name. The last two get a cookie. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
   // Apply the rate limit even to requests with a session cookie, because that session may have ended.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
+
   const guests =
     (await actorOfCookieHeader(cookies)).kind === 'visitor' ? await limitGuestsPerNetwork(boardId, address) : null
   if (guests && !guests.ok) return guests
+
   let isNewParticipant = false
   try {
-    // After too many wrong admission codes, try to join without the code. That fails only for newcomers who need a code.
     const { joinToken, ...typed } = body
-    const { code, ...name } = typed
-    const codes = code === undefined ? ok(null) : await limitAdmissionCodeAttempts(boardId, address)
-    const claim = await readSessionAndGuestCookies(cookies, boardId)
-    const joined = await joinBoard(claim, boardId, codes.ok ? typed : name, browserHashOf(cookies))
-    if (!joined.ok) {
-      if (joined.failure.code === 'wrong-code') await countWrongAdmissionCode(boardId, address)
-      return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
-    }
-    const { guest, joined: isNew, ...answer } = joined.value
-    isNewParticipant = isNew === true
+    const claim = await readClaimWithLink(cookies, boardId, joinToken)
+    const joined = await joinWithLimitedGuesses(claim, boardId, typed, browserHashOf(cookies), address)
+    if (!joined.ok) return joined
+
+    const { version, participantId, guest, seatBrowser } = joined.value
+    isNewParticipant = joined.value.joined === true
+
     const headers = new Headers({ 'cache-control': 'no-store' })
-    if (guest && answer.participantId) {
-      headers.append('set-cookie', guestSetCookieHeaderOf(boardId, answer.participantId))
-      if (joinToken) await linkMeetingRsvpToParticipant(joinToken, boardId, answer.participantId)
-      else await linkCookieRsvpToParticipant(cookies, boardId, answer.participantId)
+    if (claim.seat && seatBrowser) {
+      headers.append('set-cookie', makeSeatCookie(boardId, { ...claim.seat, browser: seatBrowser }))
+      if (claim.guest) headers.append('set-cookie', clearGuestCookie(boardId))
+    } else if (guest && participantId) {
+      headers.append('set-cookie', guestSetCookieHeaderOf(boardId, participantId))
+      if (joinToken) await linkMeetingRsvpToParticipant(joinToken, boardId, participantId)
+      else await linkCookieRsvpToParticipant(cookies, boardId, participantId)
     }
-    return Response.json(answer, { headers })
+    return Response.json({ version, participantId }, { headers })
   } finally {
     if (!isNewParticipant) await guests?.value()
   }
 })
+
+/** The claim of the cookies. The seat of a personal link replaces the one that the browser had. */
+async function readClaimWithLink(cookies: string | null, boardId: string, joinToken?: string): Promise<Claim> {
+  const claim = await readClaim(cookies, boardId)
+  const seat = joinToken ? await findSeatOfMeetingLink(joinToken, boardId) : null
+  return seat ? { ...claim, seat: withEarlierAdmission(seat, claim.seat ?? null) } : claim
+}
+
+/** After too many wrong admission codes, tries to join without the code. That fails only for newcomers who need one. */
+async function joinWithLimitedGuesses(
+  claim: Claim,
+  boardId: string,
+  body: ParticipantBody,
+  browser: string | null,
+  address: string,
+): ReturnType<typeof joinBoard> {
+  const { code, ...withoutCode } = body
+  const mayGuess = code === undefined ? ok(null) : await limitAdmissionCodeAttempts(boardId, address)
+
+  const joined = await joinBoard(claim, boardId, mayGuess.ok ? body : withoutCode, browser)
+  if (joined.ok) return joined
+
+  if (joined.failure.code === 'wrong-code') await countWrongAdmissionCode(boardId, address)
+  return joined.failure.code === 'code-needed' && !mayGuess.ok ? mayGuess : joined
+}

@@ -1,5 +1,5 @@
 import { watchBoard } from '#lib/board/api'
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { readClaim } from '#lib/board/guest-cookie'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
@@ -26,10 +26,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })
   const stream = await openBoardStream({
-    claim:
-      query.as === 'public'
-        ? { sessionId: null, guest: null }
-        : await readSessionAndGuestCookies(cookies, params.boardId),
+    claim: query.as === 'public' ? { sessionId: null, guest: null } : await readClaim(cookies, params.boardId),
     boardId: params.boardId,
     address,
     place: parseStreamPosition(query.since ?? request.headers.get('last-event-id')),

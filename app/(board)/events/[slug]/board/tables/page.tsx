@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentCookies, currentTheme } from '#lib/auth/current-request'
-import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
+import { readClaim } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
@@ -25,7 +25,7 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
   const { slug } = await params
   const event = await getEvent(actor, slug)
   if (event && event.slug !== slug) redirect(paths.tableCards(event.slug))
-  const board = event && (await getBoard(await readSessionAndGuestCookies(await currentCookies(), event.id), event.id))
+  const board = event && (await getBoard(await readClaim(await currentCookies(), event.id), event.id))
   const shell = { actor, site: await currentSite(), theme: await currentTheme() }
   if (!event || !board?.ok)
     return <SiteShell {...shell}>{notFoundPage(t('We can’t find that board. Its event may have moved.'))}</SiteShell>

@@ -1,0 +1,52 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import type { BoardEvent } from '#components/board/board-header.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
+import { buttonClass } from '#components/ui/button-class.ts'
+import { meetingHasEnded } from '#lib/board/model/state'
+import { meetingHasOpened } from '#lib/board/rules/meeting-time'
+import { formatUpcomingDay } from '#lib/date-format'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+
+/** Leads from the board to its event: before the meeting to a seat, and during it to the call. */
+export function EventLine({ event }: { event: BoardEvent }): ReactNode {
+  const { practice } = useBoardLive()
+  const now = useCurrentMinute()
+  const isForViewer = useBoard(({ view, viewer }) => view.stage !== 'closed' && !viewer.moderator)
+  if (practice || !isForViewer || meetingHasEnded(event, now)) return null
+
+  return event.hasTime && meetingHasOpened(event, now) ? <WayToCall event={event} /> : <DayAndSeat event={event} />
+}
+
+const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
+
+function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
+  const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
+  return (
+    <p className="board-line">
+      {/* A browser may spell the day differently from the server. */}
+      <strong suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</strong>
+      <a href={rsvpPathOf(event)} className="text-link">
+        {hasRsvp ? t('Your RSVP') : t('Save a seat')}
+      </a>
+    </p>
+  )
+}
+
+function WayToCall({ event }: { event: BoardEvent }): ReactNode {
+  const isNew = useBoard(({ me }) => me === null)
+  if (event.callUrl || event.mode === 'in-person') return null
+
+  const isOnline = event.mode === 'online'
+  return (
+    <p className="board-line">
+      {isOnline ? t('Not on the call yet?') : t('Not in the room?')}
+      <a href={rsvpPathOf(event)} className={isOnline && isNew ? buttonClass({}) : 'text-link'}>
+        {t('Get the link to the call')}
+      </a>
+    </p>
+  )
+}

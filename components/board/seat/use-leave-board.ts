@@ -1,0 +1,16 @@
+import { leaveBoard } from '#components/board/live/board-http-requests.ts'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { forgetCallLink } from '#components/events/remembered-call-link.ts'
+
+/** Returns a function that makes this browser forget its guest and seat, so that someone else can join from it. */
+export function useLeaveBoard(place: string): () => Promise<void> {
+  const { boardId, store } = useBoardLive()
+  return async () => {
+    const outcome = await leaveBoard(boardId)
+    if (!outcome.ok) return store.refuse(place, outcome.refusal)
+
+    forgetCallLink(boardId)
+    // Reload, so that no data of the previous guest stays on the page.
+    location.reload()
+  }
+}

@@ -1,0 +1,9 @@
+-- Makes open boards check a guest again whose seat or check-in has changed (lib/board/live/broadcaster-registry.ts).
+CREATE FUNCTION seat_changed() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_notify('quorum_person', OLD."personId"::text)
+     FROM "Participant" WHERE "boardId" = OLD."eventId" AND "personId" = OLD."personId";
+  RETURN NULL;
+END $$;
+CREATE TRIGGER seat_changed AFTER DELETE OR UPDATE OF "status", "generation", "cameAt" ON "Rsvp"
+  FOR EACH ROW EXECUTE FUNCTION seat_changed();
