@@ -124,6 +124,7 @@ export const paths = {
   rsvp: (token: string) => `/rsvp/${encodePart(token)}`,
   invitation: (token: string) => `/invitation/${encodePart(token)}`,
   join: (token: string) => `/j/${encodePart(token)}`,
+  seat: (token: string) => `/seat/${encodePart(token)}`,
   eventAnswered: (slug: string, said: 'yes' | 'no' | 'later') => `/events/${encodePart(slug)}?said=${said}`,
   rsvpSent: (slug: string) => `/events/${encodePart(slug)}?sent=1`,
   rsvpSentToOther: (slug: string) => `/events/${encodePart(slug)}?sent=other`,

@@ -19,10 +19,10 @@ import { currentActor, currentCookies } from '#lib/auth/current-request'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
-import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getJoinOption } from '#lib/events/meeting-links'
 import { getNextEvent } from '#lib/events/queries'
 import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lists'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
@@ -48,7 +48,7 @@ export default async function HomePage(): Promise<ReactNode> {
     next && getTopicsAndGuests(actor, next.id),
     next ? getUpcomingEventsAfter(actor, next, 3) : [],
     next ? getCarryOverTopicTitles(actor, next.id) : [],
-    next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
+    next && getRememberedSeat(actor, await currentCookies(), next.id),
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state

@@ -197,6 +197,11 @@ export function personalMeetingUrlOf(rsvp: JoinLinkFields): string | null {
   return path && env().siteUrl + path
 }
 
+/** The absolute URL that opens the board and names a guest's seat there, whether they attend online or in person. */
+export function seatUrlOf(rsvp: JoinLinkFields): string {
+  return env().siteUrl + paths.seat(personalMeetingTokenOf(rsvp))
+}
+
 async function findRsvpForMeetingLink(tx: Tx, id: string) {
   const event = { include: { notes: { select: { status: true } } } } as const
   return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })

@@ -32,7 +32,7 @@ export async function secretsIn(
   for (const [table, name] of columns) addresses.push(...(await list(`SELECT "${name}" AS text FROM "${table}"`)))
   const mails = await list('SELECT text FROM "LocalMail"')
   const inMails = (pattern: RegExp) => mails.flatMap((mail) => [...mail.matchAll(pattern)].map(([, one = '']) => one))
-  const tokens = inMails(/\/(?:rsvp|j|sign-in\/link|offer|address)\/([\w.%-]{20,})/g)
+  const tokens = inMails(/\/(?:rsvp|j|seat|sign-in\/link|offer|address)\/([\w.%-]{20,})/g)
   const codes = inMails(/^ {4}(\d{6})$/gm)
   // A reporter's contact is free text, so short values would match any log.
   const secrets = [...new Set([...addresses, ...tokens, ...tokens.map(decodeURIComponent)])]

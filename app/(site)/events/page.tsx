@@ -16,10 +16,10 @@ import { currentActor, currentCookies } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
-import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getJoinOption } from '#lib/events/meeting-links'
 import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
@@ -46,7 +46,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   const [teasers, gathering, remembered] = await Promise.all([
     getNotesTeasers(actor, past.events),
     next && getTopicsAndGuests(actor, next.id),
-    next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
+    next && getRememberedSeat(actor, await currentCookies(), next.id),
   ])
   const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
   const board = gathering?.board ?? null

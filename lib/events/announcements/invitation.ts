@@ -93,16 +93,15 @@ export async function invitationCookiesFor(actor: Actor, tokenText: string): Pro
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */
-export async function getRsvpFromInvitationCookie(
-  actor: Actor,
+export async function findRsvpOfInvitationCookie(
   cookies: string | null,
   eventId: string,
 ): Promise<RememberedSeat | null> {
-  const tokenText = actor.kind === 'visitor' && readInvitationCookie(cookies, eventId)
+  const tokenText = readInvitationCookie(cookies, eventId)
   const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readInviteeRsvpState(eventId, invited)
-  return state && state !== 'ended' ? { name, email: invited.email, state } : null
+  return state && state !== 'ended' ? { name, email: invited.email, state, joinPath: null } : null
 }
 
 /** Records that the invitation cookie's RSVP and a board participant are one person, who then counts only once. */
@@ -125,7 +124,7 @@ export async function clearInvitationCookie(slug: string): Promise<Result<string
 }
 
 /** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */
-function invitationStateOf(state: RsvpState): InvitationView['state'] {
+export function invitationStateOf(state: RsvpState): NonNullable<InvitationView['state']> {
   if (state === 'going' || state === 'to-approve') return state
   return isOnWaitlist(state) ? 'waitlisted' : 'ended'
 }

@@ -13,5 +13,12 @@ export type InvitationView = {
   closed: string | null
 }
 
-/** The RSVP that an invitation cookie points to. It reveals no more than the invitation's page does. */
-export type RememberedSeat = { name: string; email: string; state: 'going' | 'waitlisted' | 'to-approve' }
+/** The RSVP that a browser's cookie points to. */
+export type RememberedSeat = {
+  name: string
+  /** Never shown: a link to the call doesn't reveal it, and others may use the same browser. */
+  email: string
+  state: 'going' | 'waitlisted' | 'to-approve'
+  /** The personal link to the call. Null unless the seat is online, and came from a link that opens the call. */
+  joinPath: string | null
+}

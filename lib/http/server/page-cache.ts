@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { hasSeatCookie } from '#lib/auth/seat-cookie'
 import type { Theme } from '#lib/http/color-themes'
 import { readCookie } from '#lib/http/cookies'
 import { matchesEtag } from '#lib/http/feed-response'
@@ -119,8 +120,8 @@ function pageCacheKeyOf({ method, url = '', headers }: IncomingMessage, loopback
   const { path, isPicture } = found
   if (isPicture) return { path, theme: 'system', loopback: false }
   const cookie = headers.cookie ?? null
-  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null || hasInvitationCookie(cookie))
-    return null
+  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null) return null
+  if (hasSeatCookie(cookie) || hasInvitationCookie(cookie)) return null
   return { path, theme: themeOf(cookie), loopback }
 }
 

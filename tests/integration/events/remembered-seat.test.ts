@@ -5,11 +5,11 @@ import { db } from '#lib/db/client'
 import {
   acceptInvitation,
   clearInvitationCookie,
-  getRsvpFromInvitationCookie,
   invitationCookiesFor,
   invitationToken,
 } from '#lib/events/announcements/invitation'
 import { blockPerson } from '#lib/events/commands-block-person'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
@@ -26,7 +26,7 @@ async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {
   valued(await acceptInvitation(token, {}))
   const [line = ''] = await invitationCookiesFor(visitor, token)
   const [cookie = ''] = line.split(';')
-  return { ana, event, token, line, cookie, seat: () => getRsvpFromInvitationCookie(visitor, cookie, event.id) }
+  return { ana, event, token, line, cookie, seat: () => getRememberedSeat(visitor, cookie, event.id) }
 }
 
 it.each([
@@ -51,9 +51,9 @@ it('counts for no other event, no forged token and no member', async () => {
   const { event, token, cookie } = await aSavedSeat()
   const [other, bo] = [await anEvent(), await aMember('Bo')]
   for (const text of [cookie, cookie.replace(event.id, other.id), cookie.replaceAll(event.id, other.id)])
-    expect(await getRsvpFromInvitationCookie(visitor, text, other.id)).toBeNull()
-  expect(await getRsvpFromInvitationCookie(visitor, cookie.slice(0, -9), event.id)).toBeNull()
-  expect(await getRsvpFromInvitationCookie(bo, cookie, event.id)).toBeNull()
+    expect(await getRememberedSeat(visitor, text, other.id)).toBeNull()
+  expect(await getRememberedSeat(visitor, cookie.slice(0, -9), event.id)).toBeNull()
+  expect(await getRememberedSeat(bo, cookie, event.id)).toBeNull()
   expect(await invitationCookiesFor(bo, token)).toEqual([])
 })
 

@@ -49,6 +49,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
     at: ({ event }) => `/events/${event.slug}/calendar.ics`,
   },
   'GET calendar.ics/route.ts': all('/calendar.ics'),
+  'GET seat/[token]/route.ts': all('/seat/nonsense', '303'),
   'GET calendar/[token]/events.ics/route.ts': all('/calendar/nonsense/events.ics', '404'),
   'GET feed.xml/route.ts': all('/feed.xml'),
   'GET feed.json/route.ts': all('/feed.json'),

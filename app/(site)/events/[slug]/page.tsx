@@ -34,11 +34,11 @@ import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentSentForm } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
-import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { callLinkHintForViewer } from '#lib/events/api-venue'
 import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
@@ -139,9 +139,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { board, privacy, showsAvatars } = gathering
   // A cookie may remember a guest's RSVP. Ignore it right after the RSVP form was sent, to show the form's result.
   const remembered =
-    over || formDraft || sent === '1'
-      ? null
-      : await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
+    over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
   const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation-cookie' })
   const live = isMeetingTime(found, new Date()) || board?.live

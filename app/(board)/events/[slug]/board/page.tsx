@@ -18,10 +18,10 @@ import { readClaim } from '#lib/board/guest-cookie'
 import { getBoard, getSeatOnBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
-import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getActionsForBoard } from '#lib/notes/action-items'
@@ -66,7 +66,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
   const writesNotes = moderates || (await isNoteTaker(actor, event.id))
-  const seat = await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
+  const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
   const viewer = {
     member,
     invitedName: seat?.name,

@@ -1,6 +1,6 @@
 import { askForRememberedLink } from '#lib/events/announcements/api'
-import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getEvent } from '#lib/events/queries'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { noSuchEvent } from '#lib/events/rules'
 import { handleForm } from '#lib/http/handler/handle-form'
@@ -15,7 +15,7 @@ export const POST = handleForm(
   async ({ actor, params: { slug }, request, address }) => {
     const event = await getEvent(actor, slug)
     if (!event) return noSuchEvent()
-    const guest = await getRsvpFromInvitationCookie(actor, request.headers.get('cookie'), event.id)
+    const guest = await getRememberedSeat(actor, request.headers.get('cookie'), event.id)
     if (!guest) return ok({ to: `${paths.event(slug)}#rsvp`, status: 202, json: {} })
     const limited = await limitEmailRequests(address)
     const done = limited.ok ? await resendRsvpLink(slug, guest.email) : limited
