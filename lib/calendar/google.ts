@@ -1,3 +1,4 @@
+import { withSeatWarning } from '#lib/auth/seat-warning'
 import type { CalendarEvent } from './ics.ts'
 
 const compactTimestamp = (at: Date) => at.toISOString().replace(/[-:]|\.\d{3}/g, '')
@@ -11,7 +12,7 @@ export function googleCalendarUrl(
     text: title,
     dates: `${compactTimestamp(startsAt)}/${compactTimestamp(endsAt)}`,
     ...(location && { location }),
-    details: url,
+    details: withSeatWarning(url, location),
   })
   return `https://calendar.google.com/calendar/render?${query}`
 }

@@ -5,6 +5,7 @@ import ical, {
   type ICalEventData,
   ICalEventStatus,
 } from 'ical-generator'
+import { withSeatWarning } from '#lib/auth/seat-warning'
 
 export type CalendarEvent = {
   /** The event's iCalendar UID. It must never change, or calendars show an update as a second entry. */
@@ -54,7 +55,7 @@ function commonICalendarFieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEvent
       : { start: event.startsAt, end: event.endsAt }),
     stamp: event.stampedAt,
     summary: event.title,
-    description: event.description,
+    description: withSeatWarning(event.description, event.location),
     location: event.location,
     url: event.url,
   }

@@ -1,3 +1,4 @@
+import { withSeatWarning } from '#lib/auth/seat-warning'
 import type { CalendarEvent } from './ics.ts'
 
 /** A link in two versions: for personal accounts (Outlook.com), and for work or school accounts (Microsoft 365). */
@@ -22,6 +23,6 @@ export function outlookEventLinks(
     startdt: at(startsAt),
     enddt: at(endsAt),
     ...(location && { location }),
-    body: url,
+    body: withSeatWarning(url, location),
   })
 }

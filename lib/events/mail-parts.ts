@@ -14,7 +14,7 @@ import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 import { storeEventUids } from './calendar-uids.ts'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
-import { personalMeetingUrlOf } from './meeting-links.ts'
+import { personalMeetingUrlOf, seatUrlOf } from './meeting-links.ts'
 import {
   addToCalendarLinksOf,
   calendarHost,
@@ -114,6 +114,33 @@ export function subscriberFooter(token: string): { why: string; block: MailBlock
   }
 }
 
+/** The button that opens the board with the guest's seat, on any device. */
+export const topicsButton = (rsvp: RsvpForMail): MailBlock => ({
+  link: { label: t('See the topics'), url: seatUrlOf(rsvp) },
+})
+
+/** The same link as a line, for an email that has another button. */
+export const topicsLine = (rsvp: RsvpForMail): MailBlock => ({
+  text: t('Got a topic?'),
+  links: [{ label: t('Open the board'), url: seatUrlOf(rsvp) }],
+})
+
+/** A button to the event's page. That page would ask a guest to RSVP again, so they get `topicsButton` instead. */
+export async function readEventButton(
+  event: Pick<EventForMail, 'id' | 'slug' | 'status' | 'overAt'>,
+  to: string | undefined,
+  label: string,
+): Promise<MailBlock> {
+  const toPage = { link: { label, url: env().siteUrl + paths.event(event.slug) } }
+  if (!to || event.status !== 'published' || isOver(event)) return toPage
+
+  const rsvp = await db().rsvp.findFirst({
+    where: { eventId: event.id, person: { email: to }, status: { not: 'cancelled' } },
+    include: { person: true, event: true },
+  })
+  return rsvp ? topicsButton(rsvp) : toPage
+}
+
 const partySeatsText = (plusOnes: number) =>
   t('You have {seats} seats: yours, and {plusOnes, plural, one {one for your guest} other {# for your guests}}.', {
     seats: 1 + plusOnes,
@@ -159,7 +186,7 @@ export async function calendarInvitationMail(
       ...(plusOnes > 0 ? [{ text: partySeatsText(plusOnes) }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
       ...(await directionsAndQrCodeBlocks(rsvp, link)),
-      { link: { label: t('See the topics'), url: env().siteUrl + paths.event(event.slug) } },
+      topicsButton(rsvp),
       {
         text: t('Not in your calendar yet?'),
         links: [

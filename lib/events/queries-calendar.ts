@@ -13,7 +13,7 @@ import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { personalMeetingUrlOf } from './meeting-links.ts'
+import { personalMeetingUrlOf, seatUrlOf } from './meeting-links.ts'
 import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
 type CalendarFields = Pick<
@@ -119,7 +119,7 @@ export async function invitationIcsOf(
   const description = [
     ...(joinUrl ? [t('Join online: {url}', { url: mailSafeUrl(joinUrl) })] : []),
     ...(details ? [details] : []),
-    t('See the topics: {url}', { url: eventUrl(event) }),
+    t('See the topics: {url}', { url: seatUrlOf(rsvp) }),
     replies
       ? t('Can’t make it? Answer “No”, or cancel here: {url}', { url: manageRsvpUrl(rsvp) })
       : t('Can’t make it? A “No” in your calendar doesn’t reach us. Cancel here: {url}', { url: manageRsvpUrl(rsvp) }),

@@ -1,4 +1,5 @@
 import type { Root } from 'hast'
+import { hasSeatLink, seatWarning } from '#lib/auth/seat-warning'
 import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
@@ -204,6 +205,13 @@ function blockToText(block: MailBlock): string {
   return 'small' in block ? block.small : block.text
 }
 
+/** Warns once of links that give a seat: under the button if it is one of them, or else under the first. */
+function withSeatWarningBlock(blocks: readonly MailBlock[]): readonly MailBlock[] {
+  const personal = blocks.filter((block) => hasSeatLink(blockToText(block)))
+  const above = personal.find((block) => 'link' in block && !('picture' in block)) ?? personal[0]
+  return above ? blocks.toSpliced(blocks.indexOf(above) + 1, 0, { small: seatWarning() }) : blocks
+}
+
 /** The preview text that mailboxes show next to the subject: the first sentence. */
 function previewTextOf(blocks: readonly MailBlock[]): string {
   for (const block of blocks) {
@@ -234,7 +242,7 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
   const shades = accentShades(accent)
   // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
-  const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
+  const blocks = withSeatWarningBlock(contactEmail ? all : all.filter((block) => !('asksForReply' in block)))
   const footer = contactEmail ? `${why} ${t('Questions? Reply, or write to {email}.', { email: contactEmail })}` : why
   const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
   const rows = [

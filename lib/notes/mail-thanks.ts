@@ -5,7 +5,7 @@ import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { readRsvpButtonForGuest } from '#lib/events/announcements/mail'
+import { readEventUrlForGuest, readRsvpButtonForGuest } from '#lib/events/announcements/mail'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-attendance'
 import { readEventCard } from '#lib/events/mail-parts'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
@@ -49,9 +49,10 @@ export async function nextEventBlocks(
     date: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle),
   })
   const button = guest && (await readRsvpButtonForGuest(db(), next, guest))
-  return button
-    ? [{ text }, button]
-    : [{ text, links: [{ label: t('See the next event'), url: env().siteUrl + paths.event(next.slug) }] }]
+  if (button) return [{ text }, button]
+
+  const url = await readEventUrlForGuest(db(), next, guest)
+  return [{ text, links: [{ label: t('See the next event'), url }] }]
 }
 
 /** The takeaways, then `beforeNotes`, then the event's card and the notes themselves. */

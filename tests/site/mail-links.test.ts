@@ -105,7 +105,7 @@ test('changes nothing when a scanner opens every link of every kind of email, al
     expect(links.length).toBeGreaterThan(40)
 
     // All that reading may write: the first look at a board creates it.
-    for (const link of links.filter((link) => link.endsWith('/board')))
+    for (const link of links.filter((link) => link.endsWith('/board') || link.includes('/seat/')))
       expect((await request.get(link)).status(), link).toBe(200)
     expect((await request.get(`/api/boards/${world.event.id}`)).status()).toBe(200)
     const database = await siteDatabase()

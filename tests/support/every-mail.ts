@@ -17,7 +17,13 @@ async function guest({ site }: Scene, event: { id: string }, change: object = {}
   const reminded = new Date('2999-01-01')
   await insert(site, 'Person', { id: personId, email: emailOf(personId), name: 'A role' })
   const rsvp = { id, eventId: event.id, personId, status: 'going', queuedAt: new Date() }
-  await insert(site, 'Rsvp', { ...rsvp, weekReminder: reminded, dayReminder: reminded, ...change })
+  await insert(site, 'Rsvp', {
+    ...rsvp,
+    weekReminder: reminded,
+    dayReminder: reminded,
+    hourReminder: reminded,
+    ...change,
+  })
   return { to: emailOf(personId), id }
 }
 
@@ -50,7 +56,7 @@ async function organizerInvite(scene: Scene, eventSequence: number | null) {
   return [{ to, payload: { eventId: event.id, sequence: 0 } }]
 }
 
-async function reminder(scene: Scene, name: 'week' | 'day', inDays: number) {
+async function reminder(scene: Scene, name: 'week' | 'day' | 'hour', inDays: number) {
   const startsAt = new Date(Date.now() + inDays * day)
   const times = { startsAt, endsAt: new Date(startsAt.getTime() + day / 24) }
   const { to, id } = await guest(scene, await meeting(scene.site, { ...hybrid, ...times }))
@@ -182,7 +188,11 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'SeriesRegular', regular)
     return [{ to, payload: { ...regular, bookedAt: new Date().toISOString() } }]
   },
-  'event-reminder': async (scene) => [await reminder(scene, 'week', 5), await reminder(scene, 'day', 0.5)],
+  'event-reminder': async (scene) => [
+    await reminder(scene, 'week', 5),
+    await reminder(scene, 'day', 0.5),
+    await reminder(scene, 'hour', 0.04),
+  ],
   'event-thanks': async (scene) => {
     const { to, id: rsvpId } = await guest(scene, scene.world.noted, { thankedAt: new Date() })
     return [{ to, payload: { rsvpId } }]

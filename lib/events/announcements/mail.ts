@@ -6,6 +6,7 @@ import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import { checkRsvpDeadline } from '#lib/events/rules'
 import * as store from '#lib/events/store'
+import { findRsvp } from '#lib/events/store'
 import { withRowsOf } from '#lib/events/with/rules'
 import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
@@ -35,6 +36,17 @@ export async function readRsvpButtonForGuest(tx: Tx, event: Event, guest: Recipi
   return hasRsvp || (await hasUnsubscribed(tx, guest.email)) || !checkRsvpDeadline(event, new Date()).ok
     ? null
     : rsvpButton(event, guest)
+}
+
+/**
+ * The link to an event in an email that gets forwarded. The event's page would ask a guest with an RSVP again, so they
+ * get their invitation's page, which shows that RSVP without giving its seat.
+ */
+export async function readEventUrlForGuest(tx: Tx, event: Event, guest?: Recipient): Promise<string> {
+  const rsvp = guest && (await findRsvp(tx, event.id, guest.id))
+  return rsvp && rsvp.status !== 'cancelled'
+    ? rsvpButton(event, guest).link.url
+    : env().siteUrl + paths.event(event.slug)
 }
 
 /**

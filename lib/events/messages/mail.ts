@@ -10,6 +10,7 @@ import {
   guestTimeZoneOf,
   isOver,
   loadRsvpForMail,
+  readEventButton,
   rsvpFooterReason,
   subscriberFooter,
 } from '#lib/events/mail-parts'
@@ -19,7 +20,6 @@ import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
-import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
@@ -28,6 +28,8 @@ import { t } from '#lib/translation/t'
 import { findMessage, isStillSubscribed } from './store.ts'
 
 type RecipientParts = {
+  /** Missing in a preview. */
+  to?: string
   why: string
   blocks: MailBlock[]
   zone?: string | null
@@ -73,12 +75,12 @@ async function readPersonalizedMailParts(
   return { why, blocks: [block], zone: guest.timeZone, headers }
 }
 
-/** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */
-async function messageButtonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
+/** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise one to the event or their seat. */
+async function messageButtonFor(event: Event, { subscriber, to }: RecipientParts): Promise<MailBlock> {
   const isOpen = checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await shouldReceiveAnnouncement(event.id, subscriber)))
     return rsvpButton(event, subscriber)
-  return { link: { label: t('Event details'), url: env().siteUrl + paths.event(event.slug) } }
+  return readEventButton(event, to, t('Event details'))
 }
 
 export async function messageMail(
@@ -114,6 +116,6 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
     const hidden = event?.status === 'draft' && !payload.test
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
-    return message && recipient && !hidden && !late ? messageMail(message, event, recipient) : null
+    return message && recipient && !hidden && !late ? messageMail(message, event, { ...recipient, to }) : null
   },
 }

@@ -1,5 +1,4 @@
 import { visitor } from '#lib/auth/actor'
-import { env } from '#lib/env'
 import { readPreviewedTopicMailBlocks } from '#lib/events/announcements/previewed-topics'
 import {
   eventCard,
@@ -8,6 +7,8 @@ import {
   loadRsvpForMail,
   rsvpFooterReason,
   type TopicTeaser,
+  topicsButton,
+  topicsLine,
 } from '#lib/events/mail-parts'
 import { directionsAndQrCodeBlocks } from '#lib/events/mail-venue'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links'
@@ -16,7 +17,6 @@ import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
-import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t, tIn } from '#lib/translation/t'
 import { isReminderDue } from './rules.ts'
@@ -53,10 +53,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
             : [{ link: { label: t('Show my ticket'), url: link } }]),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
-          {
-            text: t('Got a topic?'),
-            links: [{ label: t('Open the board'), url: env().siteUrl + paths.board(event.slug) }],
-          },
+          topicsLine(rsvp),
           { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
         ],
         rsvpFooterReason(rsvp),
@@ -77,6 +74,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           about,
           { link: { label: t('Keep or release my seat'), url: link } },
           { small: t('If you don’t answer, you keep your seat.') },
+          topicsLine(rsvp),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
         ],
@@ -89,7 +87,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         about,
         ...roleNote,
         { text: t('Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.') },
-        { link: { label: t('See the topics'), url: env().siteUrl + paths.event(event.slug) } },
+        topicsButton(rsvp),
         ...(await readPreviewedTopicMailBlocks(event, teaser)),
         ...(await directionsAndQrCodeBlocks(rsvp, link)),
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },

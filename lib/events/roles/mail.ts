@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, isOver, readEventButton } from '#lib/events/mail-parts'
 import { findPersonalMeetingPath } from '#lib/events/meeting-links'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/payload-and-template-types'
@@ -93,13 +93,11 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
             : { text },
           await eventCard(event, site, joinPath !== null && env().siteUrl + joinPath),
           ...seat,
+          await readEventButton(event, to, t('Save a seat')),
           {
-            link: {
-              label: hasSeat ? t('Open the event') : t('Save a seat'),
-              url: env().siteUrl + paths.event(event.slug),
-            },
+            text: t('Can’t do it? Give it back on the event’s page, so we can ask someone else.'),
+            links: [{ label: t('Sign in'), url: env().siteUrl + paths.signIn(paths.event(event.slug)) }],
           },
-          { small: t('Can’t do it? Give it back on the event’s page, so we can ask someone else.') },
         ],
         assignedRoleFooterReason(),
       )
@@ -117,7 +115,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           { text },
           { text: t('If you have a seat, you keep it.') },
           await eventCard(event, site, false),
-          { link: { label: t('Open the event'), url: env().siteUrl + paths.event(event.slug) } },
+          await readEventButton(event, to, t('Open the event')),
         ],
         t('You got this email because you had a role at this event.'),
       )

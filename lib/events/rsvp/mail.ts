@@ -14,6 +14,7 @@ import {
   loadRsvpForMail,
   type RsvpForMail,
   rsvpFooterReason,
+  topicsLine,
   upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
@@ -182,6 +183,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         { link: { label: t('View or cancel your RSVP'), url: manageRsvpUrl(rsvp) } },
+        ...(awaitsApproval ? [] : [topicsLine(rsvp)]),
       ],
       rsvpFooterReason(rsvp),
     )

@@ -6,6 +6,7 @@ import {
   guestTimeZoneOf,
   loadRsvpForMail,
   rsvpFooterReason,
+  topicsLine,
 } from '#lib/events/mail-parts'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
@@ -48,6 +49,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
         { text: t('Here’s your link. See you there.') },
         { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
         await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
+        topicsLine(rsvp),
         { text: t('Can’t make it?'), links: [manage] },
       ],
       rsvpFooterReason(rsvp),
@@ -59,6 +61,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
       { text: t('Here’s the link to your RSVP again.') },
       await eventCard(rsvp.event, site, joinUrl, guestTimeZoneOf(rsvp)),
       { link: manage },
+      ...(rsvp.status === 'cancelled' ? [] : [topicsLine(rsvp)]),
       { small: t('Didn’t ask for it? Ignore this email. Your RSVP stays as it is.') },
     ],
     rsvpFooterReason(rsvp),

@@ -5,6 +5,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { mailSafeUrl } from '#lib/mail/render-html-and-text'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox, tokenIn } from '#tests/support/mails'
@@ -34,7 +35,7 @@ it('has a link to the event, but not to join, without a seat', async () => {
     expect([method, attendees, value('summary')]).toEqual(['PUBLISH', 0, 'Coffee Chat'])
     expect(value('description')).toContain(`/events/${event.slug}`)
     expect(value('organizer')).toMatch(/^mailto:/i)
-    for (const link of [room, '/j/']) expect(text).not.toContain(link)
+    for (const link of [room, '/j/']) expect(text).not.toContain(mailSafeUrl(String(link)))
   }
 })
 

@@ -317,5 +317,5 @@ it('offers a seat to subscribers who have no RSVP', async () => {
   valued(await saveOrSendMessage(olga, aMessage(event, { subscribers: true, intent: 'send' })))
   await runDueJobs()
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(/Save my seat:\n.*\/invitation\//)
-  expect((await mailbox('bo@example.org'))[0]?.text).toContain('Event details:')
+  expect((await mailbox('bo@example.org'))[0]?.text).toMatch(/See the topics:\n.*\/seat\//)
 })

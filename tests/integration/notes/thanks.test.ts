@@ -165,7 +165,7 @@ it('names the next published date, with a button that saves a seat for those who
   await emailNotesToGuests(event.id)
   await deliver()
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(
-    new RegExp(`We meet again on Thursday, July 9.*\n.*${next.slug}`),
+    new RegExp(`We meet again on Thursday, July 9.*See the next event:\n.*/invitation/${next.id}`),
   )
   const link = await getFeedbackPageData(visitor, tokenIn((await mailbox('ana@example.org'))[0], 'feedback'))
   expect(link?.next).toEqual({ slug: next.slug, when: expect.stringContaining('Thursday, July 9') })

@@ -1,46 +1,25 @@
 import ical from 'ical.js'
-import { Pool } from 'pg'
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { env } from '#lib/env'
 import { importFile } from '#lib/import/commands'
 import { defaultLanguage, setSiteLanguage, testLanguage } from '#lib/language'
-import { getLocalMail } from '#lib/mail/queries'
 import { getOpenActions } from '#lib/notes/action-items'
 import { publishNotes, startNotes } from '#lib/notes/commands'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aCommunity, exported } from '#tests/support/community'
 import { databaseUrl, resetDatabase } from '#tests/support/database'
-import { everyMail, sendMail } from '#tests/support/every-mail'
 import { day, fromNow, hour, valued } from '#tests/support/factories'
 import { englishWordsIn, Findings, textsOfHtml } from '#tests/support/find-english'
 import { makeContentGreek } from '#tests/support/greek-content'
 import { uploadOf } from '#tests/support/imports'
-import { deliver, type Message } from '#tests/support/mails'
-import { makeWorld } from '#tests/support/roles/world'
+import type { Message } from '#tests/support/mails'
+import { sendEveryMail } from '#tests/support/send-every-mail'
 import { switchLanguage } from '#tests/support/switch-language'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 
-/** Sends every kind of email, about content in Greek. */
-async function sendEveryMail(): Promise<{ kind: string; mail: Message }[]> {
-  const client = new Pool({ connectionString: databaseUrl, max: 1 })
-  onTestFinished(() => client.end())
-  const site = { client, base: env().siteUrl, secret: 'no one signs in', instance: 'test' }
-  const world = await makeWorld(site)
-  const kinds = new Map<string, string>()
-  for (const [kind, make] of Object.entries(everyMail))
-    for (const due of await make({ site, world })) kinds.set(await sendMail(site, kind, due), kind)
-  await makeContentGreek(databaseUrl)
-  await deliver()
-  const mails = await getLocalMail()
-  return [...kinds].map(([id, kind]) => {
-    const mail = mails.find((one) => one.id === id)
-    if (!mail) throw new Error(`The email ${kind} was not sent.`)
-    return { kind, mail }
-  })
-}
+const sendEveryMailInGreek = () => sendEveryMail(() => makeContentGreek(databaseUrl))
 
 function textsOfCalendar(part: InstanceType<typeof ical.Component>): string[] {
   const own = ['name', 'x-wr-calname', 'summary', 'description', 'location', 'comment'].flatMap((name) =>
@@ -61,14 +40,11 @@ it('finds English in titles, labels and folded text, but not in addresses and na
 })
 
 it('leaves no English in any email or its calendar file after a switch', async () => {
-  // The setup opens boards over HTTP. No server runs here, and no email needs them.
-  const fetching = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response())
-  onTestFinished(() => fetching.mockRestore())
   await seedEmptySite('Tea Club')
   // In English first, to catch texts that are cached in the language of their first use.
-  await sendEveryMail()
+  await sendEveryMailInGreek()
   await switchLanguage(testLanguage)
-  const sent = await sendEveryMail()
+  const sent = await sendEveryMailInGreek()
   const joinCodes = (await db().board.findMany()).flatMap(({ joinCode }) => joinCode ?? [])
   const findings = new Findings()
   for (const { kind, mail } of sent) {
