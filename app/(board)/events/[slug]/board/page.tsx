@@ -101,7 +101,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         ...meeting,
         next,
         logoUrl,
-        callUrl: joinPath ?? callUrl,
+        callUrl: joinPath ?? seat?.joinPath ?? callUrl,
         joinAddress: joinCode && shareableSiteUrl(env()) + paths.joinBoard(joinCode),
       }}
       afterward={
