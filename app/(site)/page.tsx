@@ -52,7 +52,7 @@ export default async function HomePage(): Promise<ReactNode> {
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
-  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation-cookie' }))
+  const join = next && (await getJoinOption(actor, next, remembered))
   const intro = site.tagline || (await getAboutExcerpt(actor))
   return (
     <Page tight>

@@ -8,6 +8,7 @@ import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
+import { someoneElseSuffix } from '#components/events/remembered-call-link.ts'
 import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -110,8 +111,10 @@ function JoinCallButton({ url }: { url: string }): ReactNode {
     </>
   )
   const personalLinks = paths.join('')
+  const token = url.slice(personalLinks.length).replace(someoneElseSuffix, '')
   return url.startsWith(personalLinks) ? (
-    <form method="post" action={paths.api.join(url.slice(personalLinks.length))} target="_blank" rel="noopener">
+    <form method="post" action={paths.api.join(token)} target="_blank" rel="noopener">
+      {url.endsWith(someoneElseSuffix) ? <input type="hidden" name="someoneElse" value="true" /> : null}
       <button type="submit" className="people-button touch">
         {label}
       </button>

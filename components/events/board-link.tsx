@@ -21,12 +21,19 @@ export function boardLinkLabel(board: BoardState): string {
   return board.proposing ? t('Propose a topic') : t('See the topics')
 }
 
-type Props = { slug: string; board: BoardState; variant?: 'secondary'; wide?: boolean }
+type Props = {
+  slug: string
+  board: BoardState
+  variant?: 'secondary'
+  wide?: boolean
+  /** Replaces the board's own path by one that names the viewer's seat. */
+  path?: string
+}
 
 /** The link to an event’s board. Use it once per page. */
-export function BoardLink({ slug, board, variant, wide = false }: Props): ReactNode {
+export function BoardLink({ slug, board, variant, wide = false, path }: Props): ReactNode {
   return (
-    <ButtonLink href={paths.board(slug)} variant={variant} wide={wide}>
+    <ButtonLink href={path ?? paths.board(slug)} plain={path !== undefined} variant={variant} wide={wide}>
       {boardLinkLabel(board)}
     </ButtonLink>
   )

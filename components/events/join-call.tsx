@@ -2,39 +2,76 @@
 
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import type { Joiner } from '#lib/events/api-meeting-links'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
-import { rememberCallLink } from './remembered-call-link.ts'
+import { rememberCallLink, someoneElseSuffix } from './remembered-call-link.ts'
 
 // The Join controls in this file open the video call in a new tab, and the event's board in the current tab.
 
 /** How long to wait for the request that joins the board. After that, the board's page opens anyway. */
 const joinTimeoutMs = 5_000
 
-type Props = { token: string; event: { id: string; slug: string }; name: string }
+/** If the request fails, the board's page asks for what is missing: a name, an admission code or a sign-in. */
+async function tryToPost(path: string, body: object): Promise<void> {
+  await fetch(path, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(body),
+    signal: AbortSignal.timeout(joinTimeoutMs),
+  }).catch(() => undefined)
+}
+
+type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner }
 
 /**
- * The Join button for a guest's personal link to the call. It also joins the board: as the signed-in member, or else as
- * a guest called `name`.
+ * The Join button for a guest's personal link to the call. It also joins the board. People pass their link on, so it
+ * says whose seat this is, and lets anyone else in without that seat.
  */
-export function JoinCallForm({ token, event, name }: Props): ReactNode {
+export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName } }: Props): ReactNode {
   async function openBoard(): Promise<void> {
     rememberCallLink(event.id, paths.join(token))
-    // If this request fails, the board's page asks for what is missing: a name, an admission code or a sign-in.
-    await fetch(paths.api.boardParticipants(event.id), {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ id: newId(), name, joinToken: token }),
-      signal: AbortSignal.timeout(joinTimeoutMs),
-    }).catch(() => undefined)
+    await tryToPost(paths.api.boardParticipants(event.id), { id: newId(), name: boardName, joinToken: token })
+    location.assign(paths.seat(token))
+  }
+
+  async function openBoardAsSomeoneElse(): Promise<void> {
+    rememberCallLink(event.id, paths.join(token) + someoneElseSuffix)
+    // The new tab sends the same, but this one can't wait for it, and the seat must be forgotten before the board loads.
+    await tryToPost(paths.api.join(token), { someoneElse: true })
     location.assign(paths.board(event.slug))
   }
 
+  const opensCall = { method: 'post', action: paths.api.join(token), target: '_blank', rel: 'noopener' }
   return (
-    <form method="post" action={paths.api.join(token)} target="_blank" onSubmit={() => void openBoard()} rel="noopener">
-      <SubmitButton wide>{tIn('online meeting', 'Join')}</SubmitButton>
-    </form>
+    <div className="grid gap-3">
+      {name ? (
+        <p>
+          {tRich('You’re joining as {name}', {
+            name: (
+              <strong className="heading block text-title wrap-anywhere">
+                <bdi>{name}</bdi>
+              </strong>
+            ),
+          })}
+        </p>
+      ) : null}
+      <div className="flex flex-wrap gap-3">
+        <form {...opensCall} onSubmit={() => void openBoard()} className="grow-3">
+          <SubmitButton wide>{tIn('online meeting', 'Join')}</SubmitButton>
+        </form>
+        {signedIn ? null : (
+          <form {...opensCall} onSubmit={() => void openBoardAsSomeoneElse()} className="grow">
+            <input type="hidden" name="someoneElse" value="true" />
+            <SubmitButton variant="secondary" wide>
+              {t('I’m someone else')}
+            </SubmitButton>
+          </form>
+        )}
+      </div>
+    </div>
   )
 }
 

@@ -3,19 +3,29 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
 import type { JoinOption } from '#lib/events/api-meeting-links'
-import type { EventView } from '#lib/events/view'
+import { freeSeatCount } from '#lib/events/seats/view'
+import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 import { StartsIn } from './countdown.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
+import { OnlineJoinDetails } from './location-and-directions.tsx'
 import { RefreshAtStartAndEnd } from './refresh-at-start-and-end.tsx'
+
+type Props = {
+  event: EventPageView
+  option: JoinOption | null
+  /** A link to the board that names the viewer's seat, if the page has one. */
+  boardPath?: string
+}
 
 /**
  * Shows “Starts in 5 minutes” and the Join button. Before the meeting opens, `option` is null and nothing is shown. The
  * page refreshes when it opens, and when it is over.
  */
-export function JoinNow({ event, option }: { event: EventView; option: JoinOption | null }): ReactNode {
+export function JoinNow({ event, option, boardPath = paths.board(event.slug) }: Props): ReactNode {
   const startsAt = new Date(event.startsAt)
   if (!option) return <RefreshAtStartAndEnd event={event} />
   return (
@@ -24,17 +34,22 @@ export function JoinNow({ event, option }: { event: EventView; option: JoinOptio
       <p className="heading text-lead">
         <StartsIn ms={Math.max(0, +startsAt - Date.now())} />
       </p>
-      <JoinButton event={event} option={option} />
+      <JoinButton event={event} option={option} boardPath={boardPath} />
     </div>
   )
 }
 
-function JoinButton({ event: { id, slug }, option }: { event: EventView; option: JoinOption }): ReactNode {
+function JoinButton({ event, option, boardPath }: Required<Props> & { option: JoinOption }): ReactNode {
+  const { id, slug } = event
+  if (option.kind === 'get-link') return <GetCallLink event={event} />
   if (option.kind === 'board')
     return (
-      <ButtonLink href={paths.board(slug)} wide>
-        {t('Join the board')}
-      </ButtonLink>
+      <>
+        <ButtonLink href={boardPath} plain wide>
+          {t('Join the board')}
+        </ButtonLink>
+        {option.whyNoCall ? <p className="text-fine text-muted">{option.whyNoCall}</p> : null}
+      </>
     )
   if (option.kind === 'email-link')
     return (
@@ -53,13 +68,38 @@ function JoinButton({ event: { id, slug }, option }: { event: EventView; option:
           label={tIn('online meeting', 'Join')}
         />
       ) : (
-        <JoinCallForm token={option.token} event={{ id, slug }} name={option.boardName} />
+        <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} />
       )}
+      {option.kind === 'personal-link' && option.details ? <OnlineJoinDetails text={option.details} /> : null}
       <p className="text-fine text-muted">
         {tRich('The call opens in a new tab, and <link>the board</link> in this one.', {
-          link: <a href={paths.board(slug)} className="text-link" />,
+          link: <a href={boardPath} className="text-link" />,
         })}
       </p>
     </>
   )
+}
+
+/** Leads someone without the call to the RSVP card. At a hybrid event they may be in the room, and need only the board. */
+function GetCallLink({ event }: { event: EventPageView }): ReactNode {
+  return (
+    <>
+      <ButtonLink href={`${paths.event(event.slug)}#rsvp`} plain wide>
+        {t('Get the link to the call')}
+      </ButtonLink>
+      <p className="text-fine text-muted">{howToGetCallLink(event)}</p>
+      <p>
+        {event.mode === 'online' ? t('Already on the call?') : t('In the room, or already on the call?')}{' '}
+        <TextLink href={paths.board(event.slug)}>{t('Open the board')}</TextLink>
+      </p>
+    </>
+  )
+}
+
+function howToGetCallLink(event: EventPageView): string {
+  if (event.rsvpsClosed) return t('RSVPs are closed. If you have a seat, we can email you your link again.')
+  if (event.approves) return t('Ask for a seat. You’ll get the link once an organizer approves.')
+  if (freeSeatCount(event.pools?.online ?? event) === 0)
+    return t('The call is full. If you have a seat, we can email you your link again.')
+  return t('Save a seat, and you can join right away.')
 }

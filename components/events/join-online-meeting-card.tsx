@@ -3,7 +3,6 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { tRich } from '#components/ui/t-rich.ts'
 import { joinBarrierMessages } from '#lib/events/api-meeting-links'
 import type { JoinView } from '#lib/events/meeting-links'
 import { paths } from '#lib/paths'
@@ -19,7 +18,7 @@ type Props = { token: string; link: JoinView; now: Date; failure: Failure | unde
 
 /** Shows `children` and the button to join the call, or why the guest can't join now. Works without JavaScript. */
 export function JoinOnlineMeetingCard({ token, link, now, failure, children }: Props): ReactNode {
-  const { barrier, name, details, overAt } = link
+  const { barrier, details, overAt } = link
   // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.
   if (barrier === 'no-address' && details)
     return (
@@ -46,7 +45,6 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
         </p>
       ) : null}
       <p>
-        {name ? <>{tRich('You’re joining as {name}.', { name: <strong dir="auto">{name}</strong> })} </> : null}
         {now < new Date(overAt)
           ? t(
               'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.',
@@ -55,7 +53,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
       </p>
       {details ? <OnlineJoinDetails text={details} /> : null}
       {children}
-      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} name={link.boardName} />
+      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} />
     </Card>
   )
 }

@@ -25,3 +25,7 @@ export function isOrganizer(actor: Actor): actor is Member & { role: 'organizer'
 
 /** Whether this is the actor's own email address. Used to avoid emailing people about their own actions. */
 export const isOwnEmail = (actor: Actor, email: string): boolean => actor.kind === 'member' && actor.email === email
+
+export function isSignedInAs(actor: Actor, personId: string): boolean {
+  return actor.kind === 'member' && actor.id === personId
+}

@@ -2,7 +2,12 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
-import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#lib/board/store/carry-over'
+import {
+  lockEarlierTopics,
+  readTopicsThatBearName,
+  readTopicsToCarryOver,
+  type TopicRef,
+} from '#lib/board/store/carry-over'
 import type { Identity } from '#lib/board/store/identities'
 import type { Answer } from '#lib/board/store/read'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
@@ -60,8 +65,24 @@ export async function dropTopicForMember(
   return done ?? refuse('no-such-earlier-topic')
 }
 
+/** Refuses a topic without its author's name exactly like someone else's topic, so that asking reveals nothing. */
+async function checkTopicBearsName(tx: Tx, topic: TopicRef): Promise<Result<null>> {
+  return (await readTopicsThatBearName(tx, [topic])).size > 0 ? ok(null) : refuse('not-yours')
+}
+
+/**
+ * Whether a link's new topic has the id of one that doesn't bear its author's name. The board accepts a repeat only from
+ * its sender, so its answer would reveal the author.
+ */
+async function countsAsRepeat(tx: Tx, topic: TopicRef): Promise<boolean> {
+  const exists = (await tx.topic.count({ where: { boardId: topic.boardId, id: topic.topicId } })) > 0
+  return exists && !(await checkTopicBearsName(tx, topic)).ok
+}
+
 export const guestTopics: GuestTopics = {
   propose: proposeTopicForMember,
   bring: carryOverTopicForMember,
+  checkBearsName: checkTopicBearsName,
+  countsAsRepeat,
   letGo: dropTopicForMember,
 }

@@ -1,4 +1,4 @@
-import type { Actor } from '#lib/auth/actor'
+import { type Actor, isSignedInAs } from '#lib/auth/actor'
 import { identifySession, identifyViewer } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
 import { authorsAreHidden } from '#lib/board/model/state'
@@ -8,8 +8,10 @@ import {
   hasPersonJoinedBoard,
   readCarriedOverTopicsOfPerson,
   readTopicHistory,
+  readTopicsThatBearName,
   readTopicsToCarryOver,
   type TopicHistoryRow,
+  type TopicRef,
 } from '#lib/board/store/carry-over'
 import { readBoard } from '#lib/board/store/read'
 import { hiddenName } from '#lib/board/view/hidden-texts'
@@ -73,7 +75,7 @@ const stepKey = ({ fromBoardId, fromTopicId }: TopicHistoryRow) =>
 
 /** What the page of a guest's RSVP link shows: their topics that can be carried over, and those that already were. */
 export type CarryQuestions = {
-  /** How many topics can be carried over. The lists stay empty if the link does not prove who the person is. */
+  /** How many topics can be carried over. The lists leave out those that need a sign-in. */
   count: number
   /** `revealsAuthor`: the topic is anonymous, and carrying it over now would reveal this person as its author. */
   waiting: {
@@ -89,7 +91,7 @@ export type CarryQuestions = {
 
 /** The topics for the "Still interested?" question on the page of an RSVP link. The caller has checked the link. */
 export async function getCarryOverTopicsForRsvp(
-  _actor: Actor,
+  actor: Actor,
   { eventId, personId, mayActForGuest }: { eventId: string; personId: string; mayActForGuest: boolean },
 ): Promise<CarryQuestions> {
   const waiting = await readTopicsToCarryOver(db(), eventId, personId)
@@ -98,17 +100,25 @@ export async function getCarryOverTopicsForRsvp(
     readCarriedOverTopicsOfPerson(db(), eventId, personId),
     hasPersonJoinedBoard(db(), eventId, personId),
   ])
+
+  // Links get forwarded, so without a sign-in they show only what other participants know too.
+  const copyOf = ({ id }: { id: string }) => ({ boardId: eventId, topicId: id })
+  const named = await readTopicsThatBearName(db(), [...waiting, ...brought, ...brought.map(copyOf)])
+  const isShown = (topic: TopicRef) => isSignedInAs(actor, personId) || named.has(earlierTopicKey(topic))
+
   return {
     count: waiting.length,
-    waiting: waiting.map(({ boardId, topicId, title, details, anonymous }) => ({
+    waiting: waiting.filter(isShown).map(({ boardId, topicId, title, details, anonymous }) => ({
       ...{ boardId, topicId, title, details, anonymous, revealsAuthor: anonymous && !joined },
     })),
-    brought: brought.map(({ id, title, own, by, nameHidden }) => ({
-      id,
-      title,
-      own,
-      by: nameHidden ? hiddenName() : by,
-    })),
+    brought: brought
+      .filter((topic) => isShown(topic) && isShown(copyOf(topic)))
+      .map(({ id, title, own, by, nameHidden }) => ({
+        id,
+        title,
+        own,
+        by: nameHidden ? hiddenName() : by,
+      })),
   }
 }
 

@@ -3,20 +3,35 @@ import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
 import { operation } from '#lib/http/handler/api-operation'
 import { perLanguage } from '#lib/language'
-import { linkToken } from '#lib/text'
+import { linkToken, optionalBoolean } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
 import { meetingOpensAt } from './rules-meeting-time.ts'
 
+/** Who joins by pressing Join. */
+export type Joiner = {
+  name: string
+  /** A signed-in member is always themselves, also with someone else's link. */
+  signedIn: boolean
+  /**
+   * The name of the guest whom a link without the seat adds to the board. Empty if an organizer has hidden the name, or
+   * if the link was used before, since its next user may be someone else.
+   */
+  boardName: string
+}
+
 /** What the main button of a page does while it is time for the meeting. */
 export type JoinOption =
-  /** Joins with a guest's personal link. `boardName` is their name on the board. */
-  | { kind: 'personal-link'; token: string; boardName: string }
+  /** Joins with a guest's personal link. `details`, such as a passcode, are set if the page has no other way to them. */
+  | ({ kind: 'personal-link'; token: string; details?: string } & Joiner)
   /** Opens the call's own URL, which organizers and moderators may see. */
   | { kind: 'call'; url: string }
   /** Emails a guest their personal link. `email` is null if the server knows it from a cookie. */
   | { kind: 'email-link'; email: string | null }
-  | { kind: 'board' }
+  /** Leads to the forms that save a seat, or email its link again. */
+  | { kind: 'get-link' }
+  /** `whyNoCall` is set if there is a call that this viewer can't get into. */
+  | { kind: 'board'; whyNoCall?: string }
 
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000
@@ -86,8 +101,12 @@ export const joinMeeting = operation({
     'Marks a guest as here and returns the address of the online meeting, with the token from their personal link. Works from 15 minutes before the start until an hour after the end.',
   form: true,
   params: z.object({ token: linkToken }),
-  body: z.object({}),
-  examples: [{}],
+  body: z.object({
+    someoneElse: optionalBoolean.describe(
+      'For someone who got the link from its owner. Marks no one as here, and deletes the cookie of that seat.',
+    ),
+  }),
+  examples: [{}, { someoneElse: true }],
   answers: { 200: z.strictObject({ to: z.string() }) },
   refusals: {
     404: ['bad-link'],

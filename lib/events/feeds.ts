@@ -31,11 +31,11 @@ export async function getPersonalCalendarFeed(actor: Actor, token: string): Prom
   if (!owner) return null
   const [{ name }, events] = await Promise.all([
     getSite(actor),
-    listPersonalCalendarEvents(owner, calendarFeedDateRange(new Date())),
+    listPersonalCalendarEvents(owner.personId, calendarFeedDateRange(new Date())),
   ])
   return toCalendarFeed(
     t('My events, {community}', { community: name }),
-    events.map((event) => personalFeedEntryOf(event, name)),
+    events.map((event) => personalFeedEntryOf(event, name, owner.givesSeat)),
     calendarOrganizerOf(name),
   )
 }
@@ -63,7 +63,7 @@ const waitingTexts = perLanguage(
   }),
 )
 
-function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
+function personalFeedEntryOf(event: OwnEvent, community: string, givesSeat: boolean): FeedEvent {
   const { rsvp } = event
   const sequence = Math.max(event.sequence, rsvp?.sequence ?? 0)
   const waits = rsvp && waitingTexts()[rsvp.state]
@@ -75,7 +75,11 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
       first: [waits.text],
     })
   const joinUrl =
-    event.status !== 'published' ? null : rsvp ? personalMeetingUrlOf({ ...rsvp, event }) : meetingUrlOf(event)
+    event.status !== 'published'
+      ? null
+      : rsvp
+        ? personalMeetingUrlOf({ ...rsvp, event, givesSeat })
+        : meetingUrlOf(event)
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
   const intro = [
     ...(rsvp ? [] : [t('You moderate this event.')]),

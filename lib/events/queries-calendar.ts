@@ -13,7 +13,7 @@ import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { personalMeetingUrlOf, seatUrlOf } from './meeting-links.ts'
+import { type JoinLinkFields, personalMeetingUrlOf, seatUrlOf } from './meeting-links.ts'
 import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
 type CalendarFields = Pick<
@@ -78,14 +78,13 @@ export type RsvpTokenFields = {
   event: { id: string; endsAt: Date }
   person: { email: string }
   generation: number
-}
+} & Pick<JoinLinkFields, 'givesSeat'>
 
-export function rsvpToken({ id, event, person, generation }: RsvpTokenFields): string {
-  return makeToken(
-    id,
-    rsvpLinkExpiry(event.endsAt),
-    rsvpTokenScope({ eventId: event.id, email: person.email, generation }),
-  )
+export function rsvpToken({ id, event, person, generation, givesSeat = true }: RsvpTokenFields): string {
+  return makeToken(id, rsvpLinkExpiry(event.endsAt), {
+    ...rsvpTokenScope({ eventId: event.id, email: person.email, generation }),
+    givesSeat,
+  })
 }
 
 /** The URL of the page where a guest confirms, changes or cancels an RSVP. */

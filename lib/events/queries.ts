@@ -1,5 +1,5 @@
-import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { checkToken, readToken } from '#lib/auth/token'
+import { type Actor, isOrganizer, isSignedInAs } from '#lib/auth/actor'
+import { checkToken, readToken, tokenGivesSeat } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
@@ -21,6 +21,7 @@ import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { seatPathOf } from './meeting-links.ts'
 import { maySeeEvent } from './policy.ts'
 import {
   type AddToCalendarLinks,
@@ -88,21 +89,22 @@ export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): P
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
   const rsvp = seat && (await findRsvpForMail(seat.id, link.email))
-  return rsvp && addToCalendarLinksOf(rsvp, (await getSite(actor)).name)
+  return rsvp && addToCalendarLinksOf({ ...rsvp, givesSeat: link.givesSeat }, (await getSite(actor)).name)
 }
 
 /** The RSVP of the token's owner, or else of the signed-in member. Null unless that RSVP has a seat. */
 async function findSeatedRsvp(actor: Actor, eventId: string, token?: string) {
-  const personId = (token && (await personIdOfToken(eventId, token))) || (actor.kind === 'member' ? actor.id : null)
+  const owner = token ? await ownerOfToken(eventId, token) : null
+  const personId = owner?.personId ?? (actor.kind === 'member' ? actor.id : null)
   const rsvp = personId && (await findRsvpWithPerson(eventId, personId))
-  return rsvp && rsvp.status === 'going' ? rsvp : null
+  return rsvp && rsvp.status === 'going' ? { ...rsvp, givesSeat: owner?.givesSeat ?? true } : null
 }
 
-async function personIdOfToken(eventId: string, text: string): Promise<string | null> {
+async function ownerOfToken(eventId: string, text: string): Promise<{ personId: string; givesSeat: boolean } | null> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
   if (!link || link.eventId !== eventId || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad') return null
-  return link.rsvp?.personId ?? null
+  return link.rsvp && { personId: link.rsvp.personId, givesSeat: tokenGivesSeat(token, rsvpTokenScope(link)) }
 }
 
 export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id' | 'mine'>): Promise<string | null> {
@@ -132,8 +134,12 @@ export async function getSeriesForRegularSignup(actor: Actor): Promise<RegularSe
 
 export type RsvpLinkView = {
   state: GuestState
-  /** The guest's topics that are held back until the RSVP is approved. */
-  heldTopics: string[]
+  /** The guest's topics that are held back until the RSVP is approved. Null for one that the link must not show. */
+  heldTopics: (string | null)[]
+  /** Whether whoever has this link may take part as its guest. The links on its page do only if it does. */
+  givesSeat: boolean
+  /** Leads to the board, and names the seat there if this link gives it. */
+  boardPath: string
   /** What the guest gets back by undoing their cancellation; null if they haven't canceled, or an organizer did. */
   undo: UndoView | null
   /** The roles that the guest loses by canceling. */
@@ -185,9 +191,13 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   const rsvp = link.rsvp ?? (person && (await findRsvp(db(), link.eventId, person.id)))
   const { first: confirmSignsIn, mayActForGuest } = await rsvpLinkPermissionsOf(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
+  const givesSeat = token !== null && tokenGivesSeat(token, rsvpTokenScope(link))
+
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
-    heldTopics: link.rsvp?.heldTopics ?? [],
+    heldTopics: await visibleHeldTopicsOf(actor, link.rsvp, row),
+    givesSeat,
+    boardPath: link.rsvp && givesSeat ? seatPathOf({ ...link.rsvp, event: row }) : paths.board(row.slug),
     undo: link.rsvp && (await previewCancellationUndo(link.rsvp)),
     roles: link.rsvp ? await listRolesLostOnCancel(event.id, link.rsvp.personId) : [],
     event,
@@ -211,6 +221,20 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
       shouldAskIfStillComing(link.rsvp, row.startsAt, new Date()) &&
       !(await hasFewerReminders(row.id)),
   })
+}
+
+/** If the board will hide who proposed a topic, only its signed-in author sees the title. */
+async function visibleHeldTopicsOf(
+  actor: Actor,
+  rsvp: Rsvp | null,
+  event: { id: string; chathamHouse: boolean },
+): Promise<(string | null)[]> {
+  if (!rsvp?.heldTopics.length) return []
+  if (isSignedInAs(actor, rsvp.personId)) return rsvp.heldTopics
+
+  const settings = (await db().board.findUnique({ where: { id: event.id } })) ?? (await getSite(actor)).board
+  const hidesAuthors = event.chathamHouse || settings.authorsHidden || settings.topicsHidden
+  return rsvp.heldTopics.map((title) => (hidesAuthors ? null : title))
 }
 
 function existingGuestDetailsOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {

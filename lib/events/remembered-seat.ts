@@ -1,10 +1,20 @@
 import type { Actor } from '#lib/auth/actor'
-import { makeSeatCookie, readSeatCookie, type SeatClaim, withEarlierAdmission } from '#lib/auth/seat-cookie'
+import {
+  expiredSeatCookie,
+  makeSeatCookie,
+  readSeatCookie,
+  type SeatClaim,
+  withEarlierAdmission,
+} from '#lib/auth/seat-cookie'
 import { db } from '#lib/db/client'
 import { findRsvpOfInvitationCookie, invitationStateOf } from '#lib/events/announcements/invitation'
 import type { RememberedSeat } from '#lib/events/announcements/view'
 import { guestState } from '#lib/events/guests/rules'
-import { findPersonalMeetingPath, findSeatOfMeetingLink, getMeetingLinkPageData } from './meeting-links.ts'
+import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
+import { ok, type Result } from '#lib/result'
+import { findPersonalMeetingPath, findSeatOfMeetingLink, resolveJoinLink } from './meeting-links.ts'
+import { noSuchEvent } from './rules.ts'
+import { findEventBySlug } from './store.ts'
 
 /** The RSVP that a cookie or link names. Null once it has ended, or its links were revoked. */
 async function findActiveRsvp(seat: SeatClaim | null, eventId: string) {
@@ -29,7 +39,8 @@ export async function getRememberedSeat(
   if (!seat || !rsvp) return findRsvpOfInvitationCookie(cookies, eventId)
 
   const joinPath = seat.opensCall ? await findPersonalMeetingPath(eventId, rsvp.personId) : null
-  return { name: rsvp.person.name, email: rsvp.person.email, state: rsvp.state, joinPath }
+  const by = seat.opensCall ? 'seat-cookie' : 'invitation-cookie'
+  return { name: rsvp.person.name, email: rsvp.person.email, state: rsvp.state, by, joinPath }
 }
 
 /** The event of a guest's link to the board, and the Set-Cookie line that names their seat. Null if the link is broken. */
@@ -38,11 +49,11 @@ export async function openSeatLink(
   cookies: string | null,
   token: string,
 ): Promise<{ slug: string; cookie: string | null } | null> {
-  const link = await getMeetingLinkPageData(actor, token)
+  const link = await resolveJoinLink(db(), token)
   if (!link) return null
 
   const seat = actor.kind === 'visitor' ? await findSeatOfMeetingLink(token, link.eventId) : null
-  return { slug: link.slug, cookie: seat && (await cookieThatNames(seat, cookies, link.eventId)) }
+  return { slug: link.event.slug, cookie: seat && (await cookieThatNames(seat, cookies, link.eventId)) }
 }
 
 /** Null if the seat has ended, or if the browser takes part with another one: opening a pasted link must not end that. */
@@ -54,4 +65,24 @@ async function cookieThatNames(seat: SeatClaim, cookies: string | null, eventId:
   if (isAdmittedAsOther && (await findActiveRsvp(earlier, eventId))) return null
 
   return makeSeatCookie(eventId, withEarlierAdmission(seat, earlier))
+}
+
+/** The Set-Cookie lines for “Not you?”. The RSVP stays. */
+export async function forgetSeatAtEvent(slug: string): Promise<Result<string[]>> {
+  const event = await findEventBySlug(slug)
+  if (!event || event.status === 'draft') return noSuchEvent()
+  return ok([expiredInvitationCookie(event.id), expiredSeatCookie(event.id)])
+}
+
+/** The Set-Cookie lines for “I’m someone else”. A browser that has another seat than this link's keeps it. */
+export async function forgetSeatOfMeetingLink(cookies: string | null, token: string): Promise<string[]> {
+  const rsvp = await resolveJoinLink(db(), token)
+  if (!rsvp) return []
+
+  const { id, eventId, person } = rsvp
+  const invited = await findRsvpOfInvitationCookie(cookies, eventId)
+  return [
+    ...(invited?.email === person.email ? [expiredInvitationCookie(eventId)] : []),
+    ...(readSeatCookie(cookies, eventId)?.rsvpId === id ? [expiredSeatCookie(eventId)] : []),
+  ]
 }

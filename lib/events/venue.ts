@@ -119,7 +119,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
 export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)
-  return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId) }
+  return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId, link.givesSeat) }
 }
 
 /**

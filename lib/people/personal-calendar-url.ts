@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
+import { checkToken, makeToken, readToken, type TokenScope, tokenGivesSeat } from '#lib/auth/token'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { ok, type Result, signInFirst } from '#lib/result'
 
@@ -20,19 +20,25 @@ export async function getCalendarToken(actor: Actor): Promise<string | null> {
   return makeToken(actor.id, calendarExpiry, calendarTokenScope(actor.id, generation))
 }
 
-/** The id of the person whose calendar feed has this token. Null if the token is invalid or revoked. */
-export async function findCalendarOwner(tx: Tx, text: string): Promise<string | null> {
+/** The person whose calendar feed has this token. Null if the token is invalid or revoked. */
+export async function findCalendarOwner(
+  tx: Tx,
+  text: string,
+): Promise<{ personId: string; givesSeat: boolean } | null> {
   const token = readToken(text)
   const generation = token && (await readCalendarUrlResetCount(tx, token.id))
   if (!token || generation === null) return null
-  return checkToken(token, calendarTokenScope(token.id, generation), new Date()) === 'good' ? token.id : null
+
+  const scope = calendarTokenScope(token.id, generation)
+  if (checkToken(token, scope, new Date()) !== 'good') return null
+  return { personId: token.id, givesSeat: tokenGivesSeat(token, scope) }
 }
 
 /** Every token needs an expiry, but a calendar URL should work until it is replaced, so this date is far away. */
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
 function calendarTokenScope(personId: string, generation: number): TokenScope {
-  return { purpose: 'calendar', subject: personId, generation }
+  return { purpose: 'calendar', subject: personId, generation, givesSeat: true }
 }
 
 /** How many times a person has replaced their calendar URL. Null if they don't exist or are blocked. */

@@ -58,7 +58,7 @@ for (const scripts of [true, false])
 
       await move(event.id, 10)
       await page.getByRole('link', { name: 'Check again' }).click()
-      await expect(page.getByText('You’re joining as Grace.')).toBeVisible()
+      await expect(page.getByText('You’re joining as Grace')).toBeVisible()
       if (scripts) expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
       const link = page.url()
       const call = page.context().waitForEvent('page')
@@ -98,6 +98,26 @@ test('a guest returns to the call from the board, but the next guest of that bro
   await reloaded
   await expect(page.locator('.connection.on')).toBeAttached()
   await expect(again).toHaveCount(0)
+})
+
+test('someone else with a guest’s link gets the call twice, but never their seat', async ({ page }) => {
+  const event = await aMeeting('A link in a chat', { ...inMinutes(10), joinUrl: room })
+  await page.goto((await comes(page, event.slug)).replace('/j/', '/seat/'))
+  await expect(page).toHaveURL(`/events/${event.slug}/board`)
+  await page.goto(`/events/${event.slug}`)
+  await expect(page.getByText('You’re joining as Grace')).toBeVisible()
+
+  for (const name of ['I’m someone else', 'Join online']) {
+    const call = page.context().waitForEvent('page')
+    await page.getByRole('button', { name }).click()
+    await expect(await call).toHaveURL(room)
+    await expect(page).toHaveURL(`/events/${event.slug}/board`)
+  }
+
+  await expect(page.getByText('Grace')).toHaveCount(0)
+  const seats = await rowsOf(await siteDatabase(), 'SELECT "cameAt" FROM "Rsvp" WHERE "eventId" = $1', [event.id])
+  expect(seats).toEqual([{ cameAt: null }])
+  await move(event.id, -90)
 })
 
 test('an organizer opens the call from the event’s page, and gets the board behind it', async ({ page }) => {
@@ -158,7 +178,9 @@ test('a guest corrects their address, asks for invitations, and joins with one p
 
   const stranger = await browser.newContext()
   const html = await (await stranger.request.get(`/events/${event.slug}`)).text()
-  expect(['Join the board', room, '/api/join/'].filter((text) => html.includes(text))).toEqual(['Join the board'])
+  expect(['Get the link to the call', room, '/api/join/'].filter((text) => html.includes(text))).toEqual([
+    'Get the link to the call',
+  ])
   await stranger.close()
   await move(event.id, -90)
 })

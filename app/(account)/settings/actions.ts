@@ -8,6 +8,7 @@ import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import type { ProfileState } from '#components/people/profile-form.tsx'
 import { currentActor } from '#lib/auth/current-request'
+import { cookiesToDeleteAtSignOut } from '#lib/auth/sign-out-cookies'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { regularSwitch } from '#lib/events/series/schema'
 import { cookieName } from '#lib/http/cookies'
@@ -108,12 +109,13 @@ export async function endTheOthers(): Promise<void> {
 export async function leaveEverywhere(): Promise<void> {
   await signOutEverywhere(await currentActor())
   const jar = await cookies()
-  jar.set(cookieName('session'), '', {
-    path: '/',
-    httpOnly: true,
-    sameSite: 'lax',
-    maxAge: 0,
-    secure: cookieName('').startsWith('__Host-'),
-  })
+  for (const name of cookiesToDeleteAtSignOut(jar.toString()))
+    jar.set(cookieName(name), '', {
+      path: '/',
+      httpOnly: true,
+      sameSite: 'lax',
+      maxAge: 0,
+      secure: cookieName('').startsWith('__Host-'),
+    })
   redirect(paths.home())
 }

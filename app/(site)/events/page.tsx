@@ -50,7 +50,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   ])
   const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
   const board = gathering?.board ?? null
-  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation-cookie' }))
+  const join = next && (await getJoinOption(actor, next, remembered))
   return (
     <Page tight>
       {next ? <CoverTint event={next} /> : null}

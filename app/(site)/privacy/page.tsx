@@ -69,6 +69,11 @@ export default async function PrivacyPage(): Promise<ReactNode> {
               )}
             </li>
           </ul>
+          <p>
+            {t(
+              'The links in your emails and calendar entries are personal. Whoever has one can take part in that event as you, and sees your name, your votes while the board is open, and the board’s notes. The link to your RSVP also shows your email address and your answers. No link shows your rating, your comment, or what you wrote anonymously.',
+            )}
+          </p>
         </Prose>
       </Section>
       <Section title={t('What we delete automatically')}>

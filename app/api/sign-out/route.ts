@@ -1,3 +1,4 @@
+import { cookiesToDeleteAtSignOut } from '#lib/auth/sign-out-cookies'
 import { setCookie } from '#lib/http/cookies'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
@@ -5,7 +6,13 @@ import { endOwnSession } from '#lib/people/api'
 import { signOut } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
-export const POST = handleForm(endOwnSession, { name: 'sign-out', back: () => paths.home() }, async ({ actor }) => {
-  await signOut(actor)
-  return ok({ to: paths.home(), json: {}, cookies: [setCookie('session', '', 0)] })
-})
+export const POST = handleForm(
+  endOwnSession,
+  { name: 'sign-out', back: () => paths.home() },
+  async ({ actor, request }) => {
+    await signOut(actor)
+
+    const cookies = cookiesToDeleteAtSignOut(request.headers.get('cookie')).map((name) => setCookie(name, '', 0))
+    return ok({ to: paths.home(), json: {}, cookies })
+  },
+)

@@ -29,7 +29,7 @@ export function CarryOverQuestions({
       <h2 id="still-interested" className="text-title">
         {t('Still interested?')}
       </h2>
-      {count === 0 ? null : waiting.length > 0 ? (
+      {waiting.length > 0 ? (
         <p>
           {waiting.length === 1
             ? t(
@@ -39,14 +39,7 @@ export function CarryOverQuestions({
                 'You proposed these before, and we didn’t get to them. Bring them back or drop them. If you do neither, someone else may bring them up.',
               )}
         </p>
-      ) : (
-        <p>
-          {tRich(
-            'You have {count, plural, one {# topic} other {# topics}} from earlier events. <link>Sign in</link> to bring {count, plural, one {it} other {them}} back.',
-            { count, link: <TextLink href={paths.signIn(paths.board(slug))}>{null}</TextLink> },
-          )}
-        </p>
-      )}
+      ) : null}
       {waiting.map(({ boardId, topicId, title, details, anonymous, revealsAuthor }, at) => (
         <div key={topicId} className="grid gap-3">
           <h3 dir={directionOf(title)} className="wrap-anywhere text-lead">
@@ -81,12 +74,30 @@ export function CarryOverQuestions({
           </div>
         </div>
       ))}
+      {count > waiting.length ? <SignInForTopics count={count} shown={waiting.length} slug={slug} /> : null}
       {brought.map(({ id, title, own, by }) => (
         <p key={id} className="wrap-anywhere">
           {broughtText({ title, own, by })}
         </p>
       ))}
     </Card>
+  )
+}
+
+function SignInForTopics({ count, shown, slug }: { count: number; shown: number; slug: string }): ReactNode {
+  const link = <TextLink href={paths.signIn(paths.board(slug))}>{null}</TextLink>
+  return (
+    <p>
+      {shown > 0
+        ? tRich('<link>Sign in</link> to see {count, plural, one {# more topic} other {# more topics}}.', {
+            count: count - shown,
+            link,
+          })
+        : tRich(
+            'You have {count, plural, one {# topic} other {# topics}} from earlier events. <link>Sign in</link> to bring {count, plural, one {it} other {them}} back.',
+            { count, link },
+          )}
+    </p>
   )
 }
 

@@ -12,7 +12,7 @@ export function PersonalCalendarFeed({ links, action }: { links: CalendarLinks; 
     <>
       <CalendarSubscription key={links.address} links={links}>
         {t(
-          'Subscribe to see your RSVPs in your calendar, with the links to join. Keep the address to yourself: anyone who has it can see them.',
+          'Subscribe to see your RSVPs in your calendar, with the links to join. Keep the address to yourself: anyone who has it can see them, and take part as you.',
         )}
       </CalendarSubscription>
       <SingleButtonForm action={action} fields={{}} className="mt-8 grid justify-items-start gap-4">

@@ -113,6 +113,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
+      {isNew ? <h2 className="text-title">{t('One step left')}</h2> : null}
       <p>
         {isNew
           ? confirmButtonHintOf(

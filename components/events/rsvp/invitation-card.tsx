@@ -24,6 +24,7 @@ export function InvitationCard({
   invitation: { event, forwarded, name, email, state, closed },
   board,
   join,
+  needsOwnLink,
   draft,
   futureEvents,
 }: {
@@ -32,6 +33,8 @@ export function InvitationCard({
   board: BoardState
   /** Describes the Join button that the page shows above this card, so that the card doesn't repeat that button. */
   join: JoinOption | null
+  /** Whether the seat exists, but this browser doesn't have it. */
+  needsOwnLink: boolean
   draft: Draft | null
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
@@ -68,13 +71,13 @@ export function InvitationCard({
       {state ? (
         <>
           <InvitedRsvpStatus state={state} />
-          {state === 'going' && !join ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          {state === 'going' && !join && !needsOwnLink ? <BoardLink slug={event.slug} board={board} wide /> : null}
           {futureEvents}
           {join?.kind === 'email-link' ? null : (
             <form method="post" action={paths.api.rsvpLink(event.slug)}>
               <input type="hidden" name="email" value={email} />
-              <SubmitButton variant="quiet" wide>
-                {t('Email me my RSVP link')}
+              <SubmitButton variant={needsOwnLink ? 'primary' : 'quiet'} wide>
+                {t('Email me my link')}
               </SubmitButton>
             </form>
           )}

@@ -18,7 +18,7 @@ const statusTexts = perLanguage(() => ({
   },
 }))
 
-/** The status of an RSVP, for a guest who is identified only by their invitation link. */
+/** The status of an RSVP, for a guest who is identified only by their invitation or a cookie. */
 export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
   return (
     <Notice tone={state === 'going' ? 'success' : 'info'} title={statusTexts()[state].title}>

@@ -11,13 +11,14 @@ type Props = {
   draft: Draft | null
   /** Whether the browser remembers the guest, who then needn't type their address. */
   known: boolean
+  open: boolean
 }
 
 /** A form that emails guests their RSVP link again. Works without JavaScript. */
-export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
+export function ResendRsvpLink({ slug, draft, known, open }: Props): ReactNode {
   const scope = 'again'
   return (
-    <details className="fold mt-5" open={draft !== null}>
+    <details className="fold mt-5" open={open || draft !== null}>
       <summary>{known ? t('Can’t find the email?') : t('Already have an RSVP?')}</summary>
       <form
         method="post"

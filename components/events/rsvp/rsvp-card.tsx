@@ -47,11 +47,13 @@ export type RsvpCardProps = {
     /** What Undo would restore, if the member canceled their RSVP. */
     undo: UndoView | null
   } | null
-  /** The RSVP that a visitor made through an invitation link, which this browser remembers in a cookie. */
+  /** The RSVP that a visitor's browser remembers in a cookie. */
   remembered: RememberedSeat | null
   draft: Draft | null
   /** The rejected input of the form that resends the RSVP link. */
   againDraft: Draft | null
+  /** Whether the meeting is on, and this viewer has no link to its call. */
+  lacksCall?: boolean
   /** Which email was just sent: the guest's Confirm link, their RSVP link, or a Confirm link for someone else. */
   sent: 'request' | 'link' | 'other' | null
   sentTo: SentForm | null
@@ -92,6 +94,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { full, undo, upcoming, open, title } = rsvpCardState(props)
   // Guests without an account may need their RSVP link resent even after RSVPs have closed.
   const canResendLink = props.member === null && upcoming
+  const isOnlyWayToCall = props.lacksCall === true && (full || !open || props.remembered !== null)
   return (
     <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
       <div className="mb-4 flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
@@ -113,7 +116,12 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         <RsvpsClosed event={event} over={past} />
       )}
       {canResendLink && props.sent === null ? (
-        <ResendRsvpLink slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
+        <ResendRsvpLink
+          slug={event.slug}
+          draft={props.againDraft}
+          known={props.remembered !== null}
+          open={isOnlyWayToCall}
+        />
       ) : null}
     </Card>
   )

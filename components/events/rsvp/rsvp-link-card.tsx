@@ -111,7 +111,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
   return (
     <>
-      <JoinNow event={link.event} option={join} />
+      <JoinNow event={link.event} option={join} boardPath={link.boardPath} />
       {link.event.mine?.offeredUntil ? (
         <SeatOffer token={token} event={link.event} readerZone={props.readerZone} />
       ) : null}
@@ -140,8 +140,8 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {t('If a seat opens up for you, we’ll email you.')}
         </Notice>
       )}
-      {link.heldTopics.map((title) => (
-        <p key={title} className="wrap-anywhere">
+      {[...new Set(link.heldTopics)].map((title) => (
+        <p key={title ?? ''} className="wrap-anywhere">
           {heldTopicText(title, link.state)}
         </p>
       ))}
@@ -149,6 +149,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         <BoardLink
           slug={link.event.slug}
           board={props.board}
+          path={link.boardPath}
           wide
           // Use the secondary style if there is already a primary button above.
           {...((asksStillComing || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
@@ -178,7 +179,9 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
-function heldTopicText(title: string, state: RsvpLinkView['state']): ReactNode {
+function heldTopicText(title: string | null, state: RsvpLinkView['state']): ReactNode {
+  if (title === null) return t('What you proposed is saved, but isn’t on the board yet.')
+
   const topic = <q dir={directionOf(title)}>{title}</q>
   return state === 'to-approve'
     ? tRich('{topic} goes on the board once you’re approved.', { topic })

@@ -15,6 +15,10 @@ const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collec
 /** SQL for topic `t` of event `e`. A topic proposed under the Chatham House Rule stays anonymous on later boards. */
 const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
+/** SQL for `topicBearsName` (rules/seat.ts). */
+const bearsName = Prisma.sql`NOT (t."anonymous" OR t."hidden" OR t."status" IN ('removed', 'merged') OR e."chathamHouse"
+  OR ${authorsAreHidden} OR b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL)`
+
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
 const canCarryOver = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
   AND e."startsAt" > here."startsAt" - make_interval(months => ${CARRY_OVER_LIMITS.months}::int)
@@ -88,13 +92,25 @@ export async function hasPersonJoinedBoard(tx: Tx, boardId: Id, personId: Id): P
 }
 
 /** A person's topic from an earlier board, and who carried it over. `by` is null if they may not be named. */
-export type CarriedTopicRow = { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
+export type CarriedTopicRow = TopicRef & { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
+
+/** Which of these topics other participants can attribute to their author, by `earlierTopicKey`. */
+export async function readTopicsThatBearName(tx: Tx, refs: readonly TopicRef[]): Promise<Set<string>> {
+  if (refs.length === 0) return new Set()
+
+  const rows = await tx.$queryRaw<TopicRef[]>`
+    SELECT t."boardId", t."id" AS "topicId" FROM ${unnestRefs(refs)} AS r(board, topic)
+      JOIN "Topic" t ON t."boardId" = r.board AND t."id" = r.topic
+      JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = b."id"
+    WHERE ${bearsName}`
+  return new Set(rows.map(earlierTopicKey))
+}
 
 /** A person's topics from earlier boards that are on this one. */
 export async function readCarriedOverTopicsOfPerson(tx: Tx, boardId: Id, personId: Id): Promise<CarriedTopicRow[]> {
   return tx.$queryRaw<CarriedTopicRow[]>`
     SELECT c."id", CASE WHEN c."takenBack" THEN ${takenBackTitle()}::text ELSE c."title" END AS "title",
-      c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
+      t."boardId", t."id" AS "topicId", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
       CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
     FROM "Topic" c JOIN "Topic" t ON t."boardId" = c."carriedBoardId" AND t."id" = c."carriedTopicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"

@@ -99,7 +99,7 @@ export const forgetInvitation = operation({
   method: 'POST',
   path: '/api/events/{slug}/rsvps/forget',
   tag: 'events',
-  summary: 'Deletes the cookie that remembers an RSVP made with an invitation. The RSVP stays.',
+  summary: 'Deletes the cookies that remember an RSVP to this event. The RSVP stays.',
   form: true,
   params: slugParams,
   body: z.object({}),

@@ -1,5 +1,6 @@
 import { type Actor, isOwnEmail, type Member } from '#lib/auth/actor'
-import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
+import { makeSeatCookie } from '#lib/auth/seat-cookie'
+import { checkToken, makeToken, readToken, type TokenScope, tokenGivesSeat } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rules'
@@ -7,9 +8,9 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { batchRsvpsByEvent } from '#lib/events/rsvp/commands-batch-by-event'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-seat-or-waitlist'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, rsvpsClosed } from '#lib/events/rules'
-import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
+import { findEvent, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation-cookie'
+import { makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/store'
@@ -26,13 +27,14 @@ const invitationTokenScopeOf = (eventId: string, email: string): TokenScope => (
   purpose: 'invitation',
   subject: `${eventId} ${email}`,
   generation: 0,
+  givesSeat: true,
 })
 
 export function invitationToken(event: { id: string; endsAt: Date }, { id, email }: Recipient): string {
   return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), invitationTokenScopeOf(event.id, email))}`
 }
 
-type Invited = { eventId: string; recipientId: string; email: string; name: string }
+type Invited = { eventId: string; recipientId: string; email: string; name: string; givesSeat: boolean }
 
 /**
  * Finds the recipient and event of an invitation's token; null if the token is invalid. An expired token is accepted,
@@ -46,7 +48,9 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const recipient = (await db().subscription.findUnique({ where })) ?? (await db().person.findUnique({ where }))
   if (!recipient || checkToken(token, invitationTokenScopeOf(eventId, recipient.email), new Date()) === 'bad')
     return null
-  return { eventId, recipientId: recipient.id, email: recipient.email, name: recipient.name ?? '' }
+
+  const givesSeat = tokenGivesSeat(token, invitationTokenScopeOf(eventId, recipient.email))
+  return { eventId, recipientId: recipient.id, email: recipient.email, name: recipient.name ?? '', givesSeat }
 }
 
 /** The signed-in member, if they opened someone else's invitation. They then RSVP for themselves. Otherwise null. */
@@ -68,6 +72,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   const possible = open.ok && !state && event.rsvpsClosed ? rsvpsClosed() : open
   return ok({
     event,
+    givesSeat: invited.givesSeat,
     forwarded: member !== null,
     email: guest.email,
     name,
@@ -85,11 +90,26 @@ async function readInviteeRsvpState(
   return { name: person?.name || name, state: rsvp && invitationStateOf(guestState(rsvp, person)) }
 }
 
-/** The Set-Cookie headers that store the invitation in a visitor's browser. Members need none: they have a session. */
-export async function invitationCookiesFor(actor: Actor, tokenText: string): Promise<string[]> {
+/**
+ * The Set-Cookie headers that store the invitation in a visitor's browser. Only the press that created the seat also
+ * names it. Members need none: they have a session.
+ */
+export async function invitationCookiesFor(
+  actor: Actor,
+  tokenText: string,
+  { created }: { created: boolean },
+): Promise<string[]> {
   const invited = actor.kind === 'visitor' && (await resolveInvitation(tokenText))
   const event = invited && (await findEvent(invited.eventId))
-  return event ? [makeInvitationCookie(event, tokenText)] : []
+  if (!event) return []
+
+  const invitation = makeInvitationCookie(event, tokenText)
+  const where = { eventId: event.id, person: { email: invited.email } }
+  const rsvp = created && invited.givesSeat && (await db().rsvp.findFirst({ where }))
+  if (!rsvp) return [invitation]
+
+  const seat = { rsvpId: rsvp.id, generation: rsvp.generation, opensCall: false, browser: null }
+  return [invitation, makeSeatCookie(event.id, seat)]
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */
@@ -101,7 +121,9 @@ export async function findRsvpOfInvitationCookie(
   const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readInviteeRsvpState(eventId, invited)
-  return state && state !== 'ended' ? { name, email: invited.email, state, joinPath: null } : null
+  return state && state !== 'ended'
+    ? { name, email: invited.email, state, by: 'invitation-cookie', joinPath: null }
+    : null
 }
 
 /** Records that the invitation cookie's RSVP and a board participant are one person, who then counts only once. */
@@ -115,12 +137,6 @@ export async function linkCookieRsvpToParticipant(
   const person = invited && invited.eventId === eventId && (await findPersonByEmail(db(), invited.email))
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
   if (rsvp) await linkRsvpToParticipant(db(), rsvp.id, participantId)
-}
-
-/** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */
-export async function clearInvitationCookie(slug: string): Promise<Result<string>> {
-  const event = await findEventBySlug(slug)
-  return event && event.status !== 'draft' ? ok(expiredInvitationCookie(event.id)) : noSuchEvent()
 }
 
 /** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */

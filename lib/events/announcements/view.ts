@@ -5,6 +5,8 @@ export type InvitationView = {
   event: EventPageView
   /** Whether a member opened someone else's invitation. The other fields are then about that member. */
   forwarded: boolean
+  /** Whether the press that saves the seat also names it in that browser. */
+  givesSeat: boolean
   email: string
   /** Empty if the guest's name is unknown. */
   name: string
@@ -19,6 +21,8 @@ export type RememberedSeat = {
   /** Never shown: a link to the call doesn't reveal it, and others may use the same browser. */
   email: string
   state: 'going' | 'waitlisted' | 'to-approve'
+  /** `invitation-cookie` also stands for a seat that an invitation named. */
+  by: 'seat-cookie' | 'invitation-cookie'
   /** The personal link to the call. Null unless the seat is online, and came from a link that opens the call. */
   joinPath: string | null
 }

@@ -43,11 +43,13 @@ const attendanceByCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOn
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."attendedEarly" OR a."rating" IS NOT NULL)))`
 
+const attendedAsGuest = Prisma.sql`a."attended" AND a."personId" IS NULL AND a."removedAt" IS NULL`
+
 const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${countsTowardAttendance}
   UNION
   SELECT c."personId" FROM "Rsvp" c JOIN "Participant" a ON a."boardId" = c."eventId" AND a."id" = c."participantId"
-   WHERE c."eventId" = e."id" AND ${attendedOnBoard} AND a."personId" IS NULL AND a."removedAt" IS NULL) known)`
+   WHERE c."eventId" = e."id" AND ${attendedAsGuest}) known)`
 
 /**
  * SQL: whether the attendance of event `e` can be counted. That takes a check-in, two or more people on the board, or a
@@ -81,11 +83,12 @@ export async function countAttendance(tx: Tx, eventId: string): Promise<number |
   return row?.came ?? null
 }
 
+/** Whether the attendance counts this guest, also as a board's guest in their browser. That proves too little for a list. */
 export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
-  return (
-    (await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestAttended}`).length >
-    0
-  )
+  const found = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND (${guestAttended} OR EXISTS (
+      SELECT FROM "Participant" a WHERE a."boardId" = r."eventId" AND a."id" = r."participantId" AND ${attendedAsGuest}))`
+  return found.length > 0
 }
 
 /** Links an RSVP to the board participant who uses the same browser. An existing link is not replaced. */

@@ -121,7 +121,8 @@ async function confirmRsvpBatch(
     })
     const result = await saveGuestNameAndTopic(tx, actor, person, answers, {
       eventId,
-      commandId: request.id,
+      // The topic gets this id. The request's id is in the guest's links, and would reveal them as its author.
+      commandId: newId(),
       role,
       signsIn: shouldSignIn,
       topics,

@@ -115,9 +115,15 @@ async function carryOverOrDropTopic(
       return fail('forbidden', 'sign-in-for-that', t('Sign in first to bring back your topics.'))
     if (input.action === 'bring' && rsvp.awaitsApproval) return notApproved()
     const from = { boardId: input.boardId, topicId: input.topicId }
+    const known = isTheirs ? ok(null) : await topics.checkBearsName(tx, from)
+    if (!known.ok) return known
+
+    const id = (input.action === 'bring' && input.id) || newId()
+    if (!isTheirs && (await topics.countsAsRepeat(tx, { boardId: eventId, topicId: id }))) return ok(noSession)
+
     const done =
       input.action === 'bring'
-        ? await topics.bring(tx, { eventId, person, from, going: rsvp.status === 'going', id: input.id ?? newId() })
+        ? await topics.bring(tx, { eventId, person, from, going: rsvp.status === 'going', id })
         : await topics.letGo(tx, { eventId, personId: person.id, from })
     return done.ok ? ok(noSession) : done
   })

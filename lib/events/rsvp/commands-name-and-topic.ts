@@ -33,7 +33,7 @@ export async function saveGuestNameAndTopic(
   tx: Tx,
   actor: Actor,
   person: Person,
-  { name = person.name, topic, named }: GuestProfileInput,
+  { id, name = person.name, topic, named }: GuestProfileInput,
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
@@ -53,6 +53,8 @@ export async function saveGuestNameAndTopic(
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
   if (rsvp?.awaitsApproval)
     return rsvp.status === 'cancelled' ? notApproved() : saveTopicUntilRsvpApproved(tx, rsvp, topic)
+  if (id && !isTheirs && (await call.topics.countsAsRepeat(tx, { boardId, topicId: id }))) return ok(null)
+
   const going = rsvp?.status === 'going'
   const proposed = await call.topics.propose(tx, {
     boardId,

@@ -21,6 +21,8 @@ export type GuestTopics = {
     tx: Tx,
     topic: { eventId: string; person: Person; from: TopicRef; going: boolean; id: string },
   ): Promise<Result<unknown>>
+  checkBearsName(tx: Tx, topic: TopicRef): Promise<Result<null>>
+  countsAsRepeat(tx: Tx, topic: TopicRef): Promise<boolean>
   letGo(tx: Tx, topic: { eventId: string; personId: string; from: TopicRef }): Promise<Result<unknown>>
 }
 

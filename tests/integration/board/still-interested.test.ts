@@ -32,11 +32,12 @@ async function anaComes() {
   const token = tokenIn(mail, 'rsvp')
   const answer = (action: 'bring' | 'let-go', topicId: string, actor: Actor = visitor, id: string = newId()) =>
     actByRsvpLink(actor, token, { action, boardId: old, topicId, id }, 'a test')
-  const asked = async (mayActForGuest = true) =>
-    getCarryOverTopicsForRsvp(visitor, { eventId: event.id, personId: ana.personId, mayActForGuest })
+  const signedIn = { kind: 'member', id: ana.personId, role: 'member' } as unknown as Actor
+  const asked = async (mayActForGuest = true, actor: Actor = signedIn) =>
+    getCarryOverTopicsForRsvp(actor, { eventId: event.id, personId: ana.personId, mayActForGuest })
   const here = () =>
     db().topic.findMany({ where: { boardId: event.id, status: { not: 'removed' } }, orderBy: { position: 'asc' } })
-  return { old, event, ana, mo, tea: tea.id, naps: naps.id, mail, token, answer, asked, here }
+  return { old, event, ana, mo, tea: tea.id, naps: naps.id, mail, token, answer, asked, here, signedIn }
 }
 
 it('asks in the mail with the invitation, without naming anonymous topics', async () => {
@@ -56,7 +57,7 @@ it('does not ask people without remaining topics', async () => {
 })
 
 it('carries a topic over under their name with Yes, or anonymously if it was, and only once if the form is sent again', async () => {
-  const { answer, asked, here, tea, naps, ana } = await anaComes()
+  const { answer, asked, here, tea, naps, ana, signedIn } = await anaComes()
   expect((await asked()).waiting.map(({ title, anonymous }) => [title, anonymous])).toEqual([
     ['Tea', false],
     ['Naps', true],
@@ -65,7 +66,7 @@ it('carries a topic over under their name with Yes, or anonymously if it was, an
   const twice = await Promise.all([answer('bring', tea, visitor, id), answer('bring', tea, visitor, id)])
   expect(twice.map(codeOf)).toEqual(['ok', 'ok'])
   expect(codeOf(await answer('bring', tea))).toBe('taken-already')
-  valued(await answer('bring', naps))
+  valued(await answer('bring', naps, signedIn))
   expect(await here()).toMatchObject([
     { title: 'Tea', details: 'Green', carriedOwn: true, anonymous: false },
     { title: 'Naps', carriedOwn: true, anonymous: true },
@@ -76,19 +77,19 @@ it('carries a topic over under their name with Yes, or anonymously if it was, an
 })
 
 it('does not carry an anonymous topic over if joining with it would reveal its author, and says so before', async () => {
-  const { event, ana, answer, asked, here, tea, naps } = await anaComes()
+  const { event, ana, answer, asked, here, tea, naps, signedIn } = await anaComes()
   const tells = async () => (await asked()).waiting.map(({ title, revealsAuthor: shows }) => [title, shows])
   expect(await tells()).toEqual([
     ['Tea', false],
     ['Naps', true],
   ])
-  expect(codeOf(await answer('bring', naps))).toBe('join-first')
+  expect(codeOf(await answer('bring', naps, signedIn))).toBe('join-first')
   const { personId } = ana
   expect([await here(), await db().participant.count({ where: { boardId: event.id, personId } })]).toEqual([[], 0])
   // With a signed topic, she joins the board.
   valued(await answer('bring', tea))
   expect(await tells()).toEqual([['Naps', false]])
-  valued(await answer('bring', naps))
+  valued(await answer('bring', naps, signedIn))
 })
 
 it('drops a topic with No, after which no one can carry it over', async () => {
@@ -109,7 +110,7 @@ it('names the person who carried it over first', async () => {
 })
 
 it("refuses answers about other people's topics, and from links that may have been forwarded", async () => {
-  const { old, answer, asked, ana, tea, mo, token } = await anaComes()
+  const { old, answer, asked, ana, tea, mo, token, signedIn } = await anaComes()
   const theirs = await anaComes()
   for (const action of ['bring', 'let-go'] as const) {
     const foreign = { action, boardId: theirs.old, topicId: theirs.tea }
@@ -117,8 +118,7 @@ it("refuses answers about other people's topics, and from links that may have be
   }
   await db().person.update({ where: { id: ana.personId }, data: { hasSignedIn: true } })
   expect(codeOf(await answer('bring', tea))).toBe('sign-in-for-that')
-  expect(await asked(false)).toEqual({ count: 2, waiting: [], brought: [] })
-  const signedIn = { kind: 'member', id: ana.personId, role: 'member' } as unknown as Actor
+  expect(await asked(false, visitor)).toEqual({ count: 2, waiting: [], brought: [] })
   expect(codeOf(await answer('let-go', tea, signedIn))).toBe('ok')
   // Moderators have the last word on remaining topics.
   accepted(await run(mo.claim, old, { type: 'carry-topic', topicId: tea }))
@@ -131,4 +131,27 @@ it('refuses answers from people who canceled their RSVP, or if the board is clos
   expect(codeOf(await answer('bring', tea))).toBe('board-closed')
   valued(await actByRsvpLink(visitor, token, { action: 'cancel' }, 'a test'))
   expect(codeOf(await answer('let-go', tea))).toBe('not-confirmed')
+})
+
+it.each(['anonymous', 'hidden', 'under the Chatham House Rule'])(
+  'treats a topic that is %s as someone else’s, until its author signs in',
+  async (how) => {
+    const { old, answer, asked, tea, naps } = await anaComes()
+    if (how === 'hidden') await db().topic.updateMany({ where: { id: tea }, data: { hidden: true } })
+    if (how.startsWith('under')) await db().event.update({ where: { id: old }, data: { chathamHouse: true } })
+    const secret = how === 'anonymous' ? naps : tea
+
+    expect(JSON.stringify(await asked(true, visitor))).not.toContain(secret)
+    for (const action of ['bring', 'let-go'] as const) expect(codeOf(await answer(action, secret))).toBe('not-yours')
+  },
+)
+
+it('lists a topic that was brought back only if both boards name its author', async () => {
+  const { event, answer, asked, tea, naps, signedIn } = await anaComes()
+  for (const topic of [tea, naps]) valued(await answer('bring', topic, signedIn))
+  expect((await asked(true, visitor)).brought).toMatchObject([{ title: 'Tea' }])
+
+  await db().board.update({ where: { id: event.id }, data: { authorsHidden: true } })
+  expect((await asked(true, visitor)).brought).toEqual([])
+  expect((await asked()).brought).toHaveLength(2)
 })

@@ -30,8 +30,8 @@ async function aCall(change: Parameters<typeof anEvent>[0]) {
 
 it.each([
   [16, null],
-  [14, 'board'],
-  [-59, 'board'],
+  [14, 'get-link'],
+  [-59, 'get-link'],
   [-61, null],
 ])('with %i minutes to the start, a visitor’s button is %s', async (minutes, kind) => {
   const { optionOf } = await aCall(startingIn(minutes))
@@ -41,7 +41,10 @@ it.each([
 it('leads only those to the call who may see its link', async () => {
   const { ana, bo, olga, optionOf } = await aCall({})
   expect(await optionOf(olga)).toEqual({ kind: 'call', url: room })
-  for (const option of [await optionOf(ana), await optionOf(visitor, { email: ana.email, by: 'rsvp-link' })]) {
+  for (const option of [
+    await optionOf(ana),
+    await optionOf(visitor, { email: ana.email, by: 'rsvp-link', givesSeat: true }),
+  ]) {
     const token = option?.kind === 'personal-link' ? option.token : ''
     expect(valued(await checkInByMeetingLink(token))).toEqual({ to: room })
   }
@@ -51,8 +54,19 @@ it('leads only those to the call who may see its link', async () => {
     kind: 'email-link',
     email: null,
   })
-  expect(await optionOf(bo, invitation)).toEqual({ kind: 'board' })
-  expect(await optionOf(visitor, { email: bo.email, by: 'rsvp-link' })).toEqual({ kind: 'board' })
+  const waits = { kind: 'board', whyNoCall: 'You’ll get the link to the call once you have a seat.' }
+  expect(await optionOf(bo, invitation)).toEqual(waits)
+  expect(await optionOf(visitor, { email: bo.email, by: 'rsvp-link', givesSeat: true })).toEqual(waits)
+})
+
+it.each(['online', 'hybrid'])('leads a member without a seat to the %s call, until RSVPs close', async (mode) => {
+  const { slug, optionOf } = await aCall({ mode, place: 'Back room' })
+  const cy = await aMember('Cy')
+  expect(await optionOf(cy)).toEqual({ kind: 'get-link' })
+
+  await db().event.update({ where: { slug }, data: { rsvpHours: 2 } })
+  expect(await optionOf(cy)).toEqual({ kind: 'board', whyNoCall: 'RSVPs are closed.' })
+  expect(await optionOf(visitor)).toEqual({ kind: 'get-link' })
 })
 
 it.each([

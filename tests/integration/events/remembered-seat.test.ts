@@ -2,14 +2,9 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { db } from '#lib/db/client'
-import {
-  acceptInvitation,
-  clearInvitationCookie,
-  invitationCookiesFor,
-  invitationToken,
-} from '#lib/events/announcements/invitation'
+import { acceptInvitation, invitationCookiesFor, invitationToken } from '#lib/events/announcements/invitation'
 import { blockPerson } from '#lib/events/commands-block-person'
-import { getRememberedSeat } from '#lib/events/remembered-seat'
+import { forgetSeatAtEvent, getRememberedSeat } from '#lib/events/remembered-seat'
 import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
@@ -24,7 +19,7 @@ async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {
     await db().subscription.create({ data: { id: newId(), email: ana.email, ...agreed } }),
   )
   valued(await acceptInvitation(token, {}))
-  const [line = ''] = await invitationCookiesFor(visitor, token)
+  const [line = ''] = await invitationCookiesFor(visitor, token, { created: true })
   const [cookie = ''] = line.split(';')
   return { ana, event, token, line, cookie, seat: () => getRememberedSeat(visitor, cookie, event.id) }
 }
@@ -35,7 +30,13 @@ it.each([
   ['to-approve', { approves: true }],
 ] as const)('remembers only what the invitation shows, and signs no one in: %s', async (state, change) => {
   const { seat, cookie } = await aSavedSeat(change)
-  expect(await seat()).toEqual({ name: 'Ana', email: 'ana@example.org', state })
+  expect(await seat()).toEqual({
+    name: 'Ana',
+    email: 'ana@example.org',
+    state,
+    by: 'invitation-cookie',
+    joinPath: null,
+  })
   expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 
@@ -43,8 +44,8 @@ it('lasts until a week after the event, or until “Not you?”', async () => {
   const { event, line, cookie } = await aSavedSeat()
   const until = Date.now() + Number(/HttpOnly.*Max-Age=(\d+)/.exec(line)?.[1]) * 1000
   expect((until - event.endsAt.getTime()) / day).toBeCloseTo(7)
-  expect(valued(await clearInvitationCookie(event.slug))).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
-  expect(codeOf(await clearInvitationCookie((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
+  expect(valued(await forgetSeatAtEvent(event.slug))[0]).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
+  expect(codeOf(await forgetSeatAtEvent((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
 })
 
 it('counts for no other event, no forged token and no member', async () => {
@@ -54,7 +55,7 @@ it('counts for no other event, no forged token and no member', async () => {
     expect(await getRememberedSeat(visitor, text, other.id)).toBeNull()
   expect(await getRememberedSeat(visitor, cookie.slice(0, -9), event.id)).toBeNull()
   expect(await getRememberedSeat(bo, cookie, event.id)).toBeNull()
-  expect(await invitationCookiesFor(bo, token)).toEqual([])
+  expect(await invitationCookiesFor(bo, token, { created: true })).toEqual([])
 })
 
 it.each(['cancels', 'is blocked', 'deletes their data'] as const)('forgets a guest who %s', async (what) => {

@@ -7,6 +7,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { invitationToken, linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
+import { hasAttended } from '#lib/events/check-in/store-attendance'
 import { getGuests } from '#lib/events/guests/queries'
 import {
   findPersonalMeetingPath,
@@ -95,13 +96,14 @@ describe('the count', () => {
   it('adds a guest with a remembered seat to those who used their link, without showing that they came', async () => {
     const { event, olga, seated, close, came } = await aRunningEvent()
     for (const name of ['Ada', 'Ben']) await seated(name, byLink)
-    const { email } = await seated('Sam')
+    const { email, rsvp } = await seated('Sam')
     const subscriber = { id: newId(), email, source: 'footer', askedAt: new Date(), confirmedAt: new Date() }
     await db().subscription.create({ data: subscriber })
     const cookies = header(makeInvitationCookie(event, invitationToken(event, subscriber)))
     await linkCookieRsvpToParticipant(cookies, event.id, (await aGuest(event.id, 'Sam')).guest ?? '')
     await close()
     expect(await came()).toBe(3)
+    expect(await hasAttended(db(), rsvp.id)).toBe(true)
     const wish = { search: 'Sam', show: 'all', sort: 'name', page: 1 } as const
     expect(accepted(await getGuests(actorOf(olga, 'organizer'), event.id, wish)).guests).toMatchObject([
       { came: false },
@@ -179,7 +181,7 @@ describe('a guest who joined the board through a personal link to the call', () 
   async function aGuestByLink(name: string) {
     const { event, seated } = await aRunningEvent()
     const ada = await seated('Ada', byLink)
-    const token = (await findPersonalMeetingPath(event.id, ada.personId))?.split('/').at(-1) ?? ''
+    const token = (await findPersonalMeetingPath(event.id, ada.personId, false))?.split('/').at(-1) ?? ''
     const guest = (await aGuest(event.id, name)).guest ?? ''
     return { event, ada, token, guest }
   }

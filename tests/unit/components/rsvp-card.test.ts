@@ -70,7 +70,10 @@ it('says which roles someone gives up by canceling, and gets back by undoing it'
 })
 
 it('shows a remembered seat also after the deadline, but not at a canceled or past event', () => {
-  const guest = { member: null, remembered: { name: 'Ana', email: 'ana@example.org', state: 'going' } } as const
+  const guest = {
+    member: null,
+    remembered: { name: 'Ana', email: 'ana@example.org', state: 'going', by: 'invitation-cookie', joinPath: null },
+  } as const
   const changed = (change: object) => ({ ...event, ...change }) as unknown as RsvpCardProps['event']
   for (const change of [{}, { event: changed({ rsvpsClosed: true }) }])
     expect(shown({ ...guest, ...change })).toMatch(/You’re going.*Ana.*rsvps\/forget.*Not you\?.*Your seat is saved/s)

@@ -17,11 +17,12 @@ import { cx } from '#components/ui/cx.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor, currentFormDraft } from '#lib/auth/current-request'
+import { currentActor, currentCookies, currentFormDraft } from '#lib/auth/current-request'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getJoinOption } from '#lib/events/meeting-links'
+import { getRememberedSeat } from '#lib/events/remembered-seat'
 import { isPast } from '#lib/events/view'
 import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
@@ -43,7 +44,7 @@ export default async function InvitationPage({
   const actor = await currentActor()
   const found = await getInvitation(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
-  const { event, email, state } = found.value
+  const { event, email, state, givesSeat } = found.value
   const past = isPast(event, new Date())
   const over = past || event.status === 'cancelled'
   // A guest with a seat gets a link to the board instead of the list of topics.
@@ -56,8 +57,12 @@ export default async function InvitationPage({
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
+  const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
+  // The board would take this browser for a second guest, and the invitation may have been forwarded.
+  const needsOwnLink = givesSeat && actor.kind === 'visitor' && state === 'going' && seat?.email !== email
   // Offer to join the meeting only to someone with an RSVP (`state`). Anyone else must save a seat first.
-  const join = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
+  const option = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
+  const join = option && needsOwnLink ? { kind: 'email-link' as const, email } : option
   const rules = privacySummaryRowsOf(privacy)
   return (
     <Page tight>
@@ -81,9 +86,10 @@ export default async function InvitationPage({
             invitation={found.value}
             board={board}
             join={join}
+            needsOwnLink={needsOwnLink}
             draft={draft}
             futureEvents={
-              state === 'going' && !over ? (
+              state === 'going' && !over && !needsOwnLink ? (
                 <FutureEventsOffer
                   seriesOnly
                   eventId={event.id}

@@ -40,7 +40,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
           <AlertsOffer />
         </JoinOnlineMeetingCard>
         {barrier === null || barrier === 'early' || barrier === 'no-address' ? (
-          <ButtonLink href={paths.board(link.slug)} variant="secondary" wide>
+          <ButtonLink href={paths.seat(token)} variant="secondary" plain wide>
             {barrier === null ? t('Open the board') : t('See the topics')}
           </ButtonLink>
         ) : null}

@@ -58,7 +58,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
   const join =
     state === 'going' || state === 'waitlisted'
-      ? await getJoinOption(actor, event, { email: link.value.email, by: 'rsvp-link' })
+      ? await getJoinOption(actor, event, { email: link.value.email, by: 'rsvp-link', givesSeat: link.value.givesSeat })
       : null
   return (
     <Page width="narrow">

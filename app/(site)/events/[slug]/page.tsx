@@ -141,8 +141,9 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const remembered =
     over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
-  const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation-cookie' })
+  const join = await getJoinOption(actor, found, remembered)
   const live = isMeetingTime(found, new Date()) || board?.live
+  const needsCallLink = join?.kind === 'get-link'
   const card: RsvpCardProps = {
     event,
     board,
@@ -162,6 +163,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     remembered,
     draft: formDraft,
     againDraft,
+    lacksCall: needsCallLink || join?.kind === 'email-link',
     sent: sent === undefined ? null : sent === 'link' || sent === 'other' ? sent : 'request',
     sentTo: sent ? await currentSentForm(sent === 'link' ? 'rsvp-again' : 'rsvp') : null,
     later: said === 'later',
@@ -259,7 +261,11 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         {isNew || over ? summary : null}
         <div
           inert={inert}
-          className={cx('grid gap-3', shortcut && !join && 'poster-last', (live || join) && 'second-choice')}
+          className={cx(
+            'grid gap-3',
+            shortcut && !join && 'poster-last',
+            (live || join) && !needsCallLink && 'second-choice',
+          )}
         >
           <RsvpCard {...card} />
           {actor.kind === 'member' && (said === 'yes' || chose) ? (

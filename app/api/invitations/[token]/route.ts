@@ -15,7 +15,7 @@ export const POST = handleForm(
     return ok({
       to: paths.invitation(params.token),
       json: done.value,
-      cookies: await invitationCookiesFor(actor, params.token),
+      cookies: await invitationCookiesFor(actor, params.token, done.value),
     })
   },
 )

@@ -1,5 +1,6 @@
 import { joinMeeting } from '#lib/events/api-meeting-links'
 import { checkInByMeetingLink } from '#lib/events/meeting-links'
+import { forgetSeatOfMeetingLink } from '#lib/events/remembered-seat'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
@@ -8,8 +9,11 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   joinMeeting,
   { name: 'join-link', back: ({ token }) => paths.join(token) },
-  async ({ params }) => {
-    const done = await checkInByMeetingLink(params.token)
-    return done.ok ? ok({ to: done.value.to, json: done.value }) : done
+  async ({ actor, params, body: { someoneElse }, request }) => {
+    const done = await checkInByMeetingLink(params.token, { actor, someoneElse })
+    if (!done.ok) return done
+
+    const cookies = someoneElse ? await forgetSeatOfMeetingLink(request.headers.get('cookie'), params.token) : []
+    return ok({ to: done.value.to, json: done.value, cookies })
   },
 )
