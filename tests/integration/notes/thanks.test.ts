@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
+import { guestSetCookieHeaderOf } from '#lib/board/guest-cookie'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
@@ -190,4 +191,28 @@ it('shows a comment to organizers only, until the guest takes it back', async ()
   expect(await getFeedbackComments(await aMember('Mia'), event.id)).toEqual([])
   valued(await submitFeedback(link, { action: 'comment', comment: '' }))
   expect(await getFeedbackComments(olga, event.id)).toEqual([])
+})
+
+it('counts a guest’s rating once, and keeps that of a colleague whose browser opens their link', async () => {
+  const { olga, event } = await aPastEvent(['Ana'])
+  const { personId } = await db().rsvp.findFirstOrThrow()
+  const colleague = newId()
+  const rated = { boardId: event.id, attended: true, rating: 5, joinedAt: new Date() }
+  await db().board.create({ data: { id: event.id, votesEach: 3, votesHidden: true, earlyVoting: false } })
+  await db().participant.createMany({
+    data: [
+      { ...rated, id: newId(), personId, name: 'Ana' },
+      { ...rated, id: colleague, name: 'Bo' },
+    ],
+  })
+  await publish(olga, event)
+  await emailNotesToGuests(event.id)
+  await deliver()
+
+  const link = tokenIn((await mailbox('ana@example.org'))[0], 'feedback')
+  expect(await getFeedbackPageData(visitor, link)).toMatchObject({ hasRating: true, rating: null })
+  valued(
+    await submitFeedback(link, { action: 'rate', value: 2 }, guestSetCookieHeaderOf(event.id, colleague).split(';')[0]),
+  )
+  expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 2 })
 })
