@@ -35,7 +35,7 @@ it('has a link to the event, but not to join, without a seat', async () => {
     expect([method, attendees, value('summary')]).toEqual(['PUBLISH', 0, 'Coffee Chat'])
     expect(value('description')).toContain(`/events/${event.slug}`)
     expect(value('organizer')).toMatch(/^mailto:/i)
-    for (const link of [room, '/j/']) expect(text).not.toContain(mailSafeUrl(String(link)))
+    for (const link of [room, '/j/']) expect(text).not.toContain(link)
   }
 })
 
@@ -70,7 +70,7 @@ it('is offered to guests with a seat next to Google Calendar and Outlook.com, by
   expect(new URL(links?.outlook ?? '').searchParams.get('location')).toContain(`${local.siteUrl}/j/`)
   expect(links?.microsoft365).toBe(links?.outlook.replace('outlook.live.com', 'outlook.office.com'))
   for (const link of [links?.google, links?.outlook, links?.microsoft365, local.siteUrl + links?.file])
-    expect(mail?.text).toContain(link)
+    expect(mail?.text).toContain(mailSafeUrl(String(link)))
   valued(await cancelRsvpByLink(token))
   expect(await shown()).toBeNull()
 })
