@@ -14,8 +14,8 @@ export type Joiner = {
   /** A signed-in member is always themselves, also with someone else's link. */
   signedIn: boolean
   /**
-   * The name of the guest whom a link without the seat adds to the board. Empty if an organizer has hidden the name, or
-   * if the link was used before, since its next user may be someone else.
+   * The name to join the board with. For a link without the seat it is empty, so that the board asks, if an organizer
+   * has hidden the name or the link was used before.
    */
   boardName: string
 }

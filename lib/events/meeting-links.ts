@@ -136,9 +136,9 @@ function joinerOf(
   actor: Actor,
   { person, participantId, givesSeat }: Pick<JoinRsvp, 'person' | 'participantId' | 'givesSeat'>,
 ): Joiner {
-  if (actor.kind === 'member') return { name: actor.name, signedIn: true, boardName: '' }
+  if (actor.kind === 'member') return { name: actor.name, signedIn: true, boardName: actor.name }
 
-  const namesGuest = !givesSeat && !person.nameHidden && !participantId
+  const namesGuest = givesSeat || !(person.nameHidden || participantId)
   return { name: person.name, signedIn: false, boardName: namesGuest ? person.name : '' }
 }
 
