@@ -60,7 +60,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   expect((await page.context().cookies()).filter(({ name }) => name.endsWith('session'))).toEqual([])
 
   await main.getByRole('link', { name: 'Propose a topic' }).click()
-  await expect(page.getByLabel('Your name').first()).toHaveValue('Ana')
+  await expect(page.getByRole('button', { name: 'Join as Ana' })).toBeVisible()
   await page.goto(`/events/${event.slug}`)
   const card = page.locator('#rsvp')
   await expect(card.getByRole('heading')).toHaveText('You’re going')
@@ -75,6 +75,10 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await card.getByRole('button', { name: 'Not you?' }).click()
   await expect(card.getByRole('heading')).toHaveText('Save a seat')
   expect((await readEvent(request, event.slug)).going).toBe(1)
+
+  await page.goto(linkTo(mail, '/invitation/'))
+  await expect(main.getByRole('button', { name: 'Email me my link' })).toBeVisible()
+  await expect(main.getByRole('link', { name: 'Propose a topic' })).toHaveCount(0)
 
   await page.goto(linkTo(await awaitSeatMail(request, email), '/rsvp/'))
   await expect(page.getByRole('img', { name: 'QR code for check-in' })).toBeInViewport({ ratio: 1 })
