@@ -66,7 +66,7 @@ for (const scripts of [true, false])
       await expect((await call).getByRole('heading', { name: 'You are in the meeting.' })).toBeVisible()
       if (!scripts) await page.getByRole('link', { name: 'Open the board' }).click()
       await expect(page).toHaveURL(`/events/${event.slug}/board`)
-      if (scripts) await expect(page.getByRole('button', { name: 'Not Grace? Change name' })).toBeVisible()
+      if (scripts) await expect(page.getByText('You’re here as Grace.')).toBeVisible()
 
       await move(event.id, -90)
       await page.goto(link)
@@ -92,9 +92,8 @@ test('a guest returns to the call from the board, but the next guest of that bro
     await expect((await call).getByRole('heading', { name: 'You are in the meeting.' })).toBeVisible()
     await expect(page).toHaveURL(`/events/${event.slug}/board`)
   }
-  await page.getByRole('button', { name: 'Not Grace? Change name' }).click()
   const reloaded = page.waitForEvent('load')
-  await page.getByRole('region', { name: 'Not you?' }).getByRole('button').click()
+  await page.getByRole('button', { name: 'I’m someone else' }).click()
   await reloaded
   await expect(page.locator('.connection.on')).toBeAttached()
   await expect(again).toHaveCount(0)
