@@ -35,7 +35,7 @@ export function TimerAlertsButton(): ReactNode {
 
 /** Opens the dialog where a guest corrects their name or lets someone else join from this browser. */
 export function GuestNameButton({ named = false }: { named?: boolean }): ReactNode {
-  const name = useBoard(({ me }) => (me?.guest && !me.removed ? me.name : null))
+  const name = useBoard(({ me }) => ((me?.guest || me?.hasBoardName) && !me.removed ? me.name : null))
   const openDialog = useDialog()
   if (name === null) return null
   return (

@@ -29,6 +29,7 @@ export type BoardEvent = {
   /** False if the event has a date but no time of day. */
   hasTime: boolean
   hasNotes: boolean
+  rsvpsClosed?: boolean
   mode?: NonNullable<Meeting['mode']>
   /** The next event, with its date and time formatted for display. */
   next?: { slug: string; when: string } | null

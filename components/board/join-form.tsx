@@ -27,7 +27,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   // The sign-in page ignores a return path of more than 200 characters. If it is longer, leave out `idea`.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))
   // Someone who took part on another device can still join the closing round.
-  if (closed) return seat?.state === 'named' ? <JoinWithSeat seat={seat} signIn={signIn} place={scope} /> : null
+  if (closed) return seat ? <JoinWithSeat seat={seat} signIn={signIn} place={scope} /> : null
   if (seat?.state === 'named' && refused === 'code-needed')
     return (
       <>
@@ -35,7 +35,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
         <NameAndAdmissionCodeForm scope={scope} signIn={signIn} lead={lead} asksCode />
       </>
     )
-  if (seat) return <JoinWithSeat seat={seat} signIn={signIn} place={scope} isRestricted={refused !== null} />
+  if (seat) return <JoinWithSeat seat={seat} signIn={signIn} place={scope} refused={refused} />
   if (me?.removed)
     return (
       <Notice silent tone="warning" className="board-join">

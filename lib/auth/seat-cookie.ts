@@ -19,7 +19,7 @@ const seatSeconds = 180 * 86_400
 
 const macOf = (eventId: string, fields: string) => signWithSiteKey('seat-cookie', eventId, fields).subarray(0, 24)
 
-/** The Set-Cookie line for a seat. A browser has one seat for each event. */
+/** The Set-Cookie line for a seat. A browser has one for each event. The name `seat-…` is taken by the cookie of invitations. */
 export function makeSeatCookie(eventId: string, { rsvpId, generation, opensCall, browser }: SeatClaim): string {
   const fields = [rsvpId, generation, Number(opensCall), browser ?? ''].join('.')
   return setCookie(`rsvp-${eventId}`, `${fields}~${macOf(eventId, fields).toString('base64url')}`, seatSeconds)

@@ -1,5 +1,5 @@
 import { type Actor, isSignedInAs } from '#lib/auth/actor'
-import { identifySession, identifyViewer } from '#lib/board/live/batched-session-lookups'
+import { identifyById, identifyViewer } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
@@ -45,7 +45,7 @@ export async function getEarlierTopicsForLoadedBoard(
   const [waiting, who] = await Promise.all([
     proposing ? readTopicsToCarryOver(db(), boardId) : [],
     // A seat is for one event, so it sees earlier boards as a visitor does.
-    identifySession(boardId, claim.sessionId),
+    identifyById(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
   const steps = Map.groupBy(await readTopicHistory(db(), [...waiting, ...here], who), stepKey)

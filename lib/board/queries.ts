@@ -1,3 +1,4 @@
+import { missedMeeting } from '#lib/board/decide/seat'
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
 import { identifyNamedPerson, identifyViewer } from '#lib/board/live/batched-session-lookups'
@@ -58,6 +59,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
 /** The seat of a browser that isn't signed in. `name` is the guest's. */
 export type BoardSeat = { name: string; state: 'named' | 'needs-sign-in' | 'admitted' }
 
+/** Null if the browser has no seat, or if the board has closed without its guest. */
 export async function getSeatOnBoard(claim: Claim, boardId: Id): Promise<BoardSeat | null> {
   const who = claim.seat && (await identifyNamedPerson(boardId, claim))
   if (!who?.seat) return null
@@ -66,8 +68,11 @@ export async function getSeatOnBoard(claim: Claim, boardId: Id): Promise<BoardSe
   if (claim.seat?.browser) return { name, state: 'admitted' }
 
   const board = (await readBoard(db(), boardId))?.board
-  const needsSignIn = board && seatNeedsSignIn(board, findParticipantByPersonId(board, personId), seat)
-  return { name, state: needsSignIn ? 'needs-sign-in' : 'named' }
+  if (!board) return null
+
+  const here = findParticipantByPersonId(board, personId)
+  if (missedMeeting(board, here, who.checkedIn)) return null
+  return { name, state: seatNeedsSignIn(board, here, seat) ? 'needs-sign-in' : 'named' }
 }
 
 /** The event's slug. Null if no event has this code, or if the event is a draft and the actor is not an organizer. */

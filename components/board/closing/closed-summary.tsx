@@ -32,7 +32,8 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const askedForAll = use(AllTopicsContext)
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
   const closedInMeeting = useBoard(({ view }) => view.closedAt !== null && meetingHasOpened(event, view.closedAt))
-  const isEarly = !practice && !hasStarted && !(closedInMeeting && discussed.length > 0)
+  const hasMet = closedInMeeting && discussed.length > 0
+  const isEarly = !practice && !hasStarted && !hasMet
   const wasHeld = !isEarly || discussed.length > 0
   const next = wasHeld ? event.next : null
   const minutes = elapsedMinutesOf(discussed.map(({ spentMs: ms, table }) => ({ ms, table })))

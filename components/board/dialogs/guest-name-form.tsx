@@ -13,7 +13,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const leave = useLeaveBoard('leave')
   const name = useBoard(({ me }) => me?.name ?? '')
-  const isClosed = useBoard(({ view }) => view.stage === 'closed')
+  const staysHere = useBoard(({ view, me }) => view.stage === 'closed' || !me?.guest)
   const [errors, setErrors] = useState<string[]>([])
 
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
@@ -44,8 +44,8 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      {/* "Not you?" is hidden on a closed board, because no one else could join it. */}
-      {isClosed ? null : (
+      {/* "Not you?" is hidden on a closed board and for members, because no one else could join then. */}
+      {staysHere ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">
             {t('Not you?')}

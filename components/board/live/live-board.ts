@@ -240,7 +240,10 @@ export function createBoardLive(
 
     // The first press admits a browser that has a seat. Presses in the meantime wait for it, so that none is lost.
     seatAdmission ??= join(viewer.seat.name)
-    return seatAdmission.then(() => runOrAskToJoin(draft, place))
+    return seatAdmission.then(() => {
+      seatAdmission = null
+      return runOrAskToJoin(draft, place)
+    })
   }
 
   function runOrAskToJoin(draft: CommandDraft, place: string): Promise<Outcome> {

@@ -32,6 +32,8 @@ export type Viewer = {
   invitedName?: string | undefined
   /** The seat whose link a visitor has opened, as it was when the page loaded. */
   seat?: BoardSeat | null
+  /** That seat's personal link to the call. */
+  seatCallPath?: string | null
   /** The viewer has a seat, or waits for one. */
   hasRsvp?: boolean
   moderator: boolean

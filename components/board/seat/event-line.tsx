@@ -25,12 +25,13 @@ const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
 
 function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
   const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
+  const offer = event.rsvpsClosed ? t('Event details') : t('Save a seat')
   return (
     <p className="board-line">
       {/* A browser may spell the day differently from the server. */}
       <strong suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</strong>
       <a href={rsvpPathOf(event)} className="text-link">
-        {hasRsvp ? t('Your RSVP') : t('Save a seat')}
+        {hasRsvp ? t('Your RSVP') : offer}
       </a>
     </p>
   )

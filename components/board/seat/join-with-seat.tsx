@@ -1,5 +1,6 @@
 'use client'
 
+import type { RefusalCode } from '#lib/board/model/refusals'
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
@@ -16,16 +17,16 @@ type Props = {
   signIn: string
   /** Where refusals are shown. A page and its dialog each have their own. */
   place: string
-  /** The board admits no guests, so only signing in helps. */
-  isRestricted?: boolean
+  /** Why the board admits no new guest, if so. */
+  refused?: RefusalCode | null
 }
 
 /** Says whose link this browser has opened, and offers to join as them. People also get links from others. */
-export function JoinWithSeat({ seat, signIn, place, isRestricted }: Props): ReactNode {
+export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): ReactNode {
   const { join, store } = useBoardLive()
   const leave = useLeaveBoard(place)
   const [busy, setBusy] = useState(false)
-  const needsSignIn = isRestricted || seat.state === 'needs-sign-in'
+  const needsSignIn = refused !== null || seat.state === 'needs-sign-in'
   const name = <bdi>{seat.name}</bdi>
 
   async function send(event: FormEvent): Promise<void> {
@@ -41,7 +42,7 @@ export function JoinWithSeat({ seat, signIn, place, isRestricted }: Props): Reac
   return (
     <form className="board-seat needs-script" onSubmit={(event) => void send(event)}>
       <p className="heading text-title wrap-anywhere">{tRich('Welcome, {name}', { name })}</p>
-      {needsSignIn ? <p>{t('Your link isn’t enough to join this board here. Sign in first.')}</p> : null}
+      {needsSignIn ? <p>{whySignInText(refused)}</p> : null}
       <div className="flex flex-wrap gap-3">
         {needsSignIn ? (
           <ButtonLink href={signIn}>{t('Sign in')}</ButtonLink>
@@ -57,4 +58,11 @@ export function JoinWithSeat({ seat, signIn, place, isRestricted }: Props): Reac
       <RefusalMessage place={place} />
     </form>
   )
+}
+
+function whySignInText(refused: RefusalCode | null): string {
+  if (refused === 'board-locked')
+    return t('The moderator locked this board. If you joined it before, sign in to go on here.')
+  if (refused === 'rsvps-only') return t('This board is for people who have a seat and are signed in.')
+  return t('Your link isn’t enough to join this board here. Sign in first.')
 }

@@ -1,6 +1,6 @@
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { forgetCallLink } from '#components/events/remembered-call-link.ts'
+import { forgetCallLink, rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
 
 /** Returns a function that makes this browser forget its guest and seat, so that someone else can join from it. */
 export function useLeaveBoard(place: string): () => Promise<void> {
@@ -9,7 +9,11 @@ export function useLeaveBoard(place: string): () => Promise<void> {
     const outcome = await leaveBoard(boardId)
     if (!outcome.ok) return store.refuse(place, outcome.refusal)
 
-    forgetCallLink(boardId)
+    // Whoever came by a guest's link keeps their way to the call.
+    const { seatCallPath } = store.get().viewer
+    if (seatCallPath) rememberCallLink(boardId, seatCallPath + someoneElseSuffix)
+    else forgetCallLink(boardId)
+
     // Reload, so that no data of the previous guest stays on the page.
     location.reload()
   }

@@ -75,14 +75,17 @@ function MergeOffer({ name, slug }: { name: string; slug: string }): ReactNode {
 /** People are never merged by name, so this only says how to do it. */
 function NamesakeHint({ signIn }: { signIn: ReactNode }): ReactNode {
   const isShown = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && hasNamesake(me, view.people))
+  const hasOpenedLink = useBoard(({ viewer }) => Boolean(viewer.seat))
   if (!isShown) return null
 
   return (
     <p className="text-fine text-muted">
-      {tRich(
-        'Someone here has the same name. If that’s you, open the link in your email or <link>sign in</link>, to count once.',
-        { link: signIn },
-      )}
+      {hasOpenedLink
+        ? tRich('Someone here has the same name. If that’s you, <link>sign in</link> to count once.', { link: signIn })
+        : tRich(
+            'Someone here has the same name. If that’s you, open the link in your email or <link>sign in</link>, to count once.',
+            { link: signIn },
+          )}
     </p>
   )
 }

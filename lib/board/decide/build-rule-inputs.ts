@@ -43,6 +43,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
           moderator: by.moderator,
           deputy: isOnlyActingModerator(board, by.id),
           guest: me.personId === null,
+          hasBoardName: me.hasBoardName,
           removed: me.removedAt !== null,
           table: me.table,
           votesLeft: settings.votesEach - votesSpent(board, by.id),

@@ -122,10 +122,17 @@ export function markBoardOpened(board: Board, participantId: Id, at: Instant): B
 export function checkAdmission(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
-  { moderator, going, checkedIn, code }: AdmissionFacts,
+  facts: AdmissionFacts,
 ): RefusalCode | null {
-  if (moderator) return null
-  if (board.stage === 'closed') return checkedIn ? null : 'board-closed'
+  if (facts.moderator) return null
+  if (board.stage === 'closed') return facts.checkedIn ? null : 'board-closed'
+  return checkLockAndWhoCanJoin(board, { ...facts, guest })
+}
+
+export function checkLockAndWhoCanJoin(
+  board: Pick<Board, 'locked'> & { settings: Pick<Settings, 'admission'> },
+  { guest, going, code }: AdmissionFacts & { guest: boolean },
+): RefusalCode | null {
   if (board.locked) return 'board-locked'
   switch (board.settings.admission) {
     case 'guests':

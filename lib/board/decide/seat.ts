@@ -5,7 +5,7 @@ import { type Board, findParticipantByPersonId, type Id, type Instant, type Part
 import { tookPart } from '#lib/board/rules/policy'
 import { seatNeedsSignIn, writtenKeys } from '#lib/board/rules/seat'
 import { ok, type Result } from '#lib/result'
-import { type AdmitSeatCommand, checkAdmission, joinedEventsOf, markBoardOpened } from './people.ts'
+import { type AdmitSeatCommand, checkLockAndWhoCanJoin, joinedEventsOf, markBoardOpened } from './people.ts'
 
 /** Admits a new browser as the participant of its seat, and adds that participant if the board has none yet. */
 export function admitSeat(board: Board, command: AdmitSeatCommand, at: Instant): Result<BoardEvent[]> {
@@ -20,26 +20,34 @@ export function admitSeat(board: Board, command: AdmitSeatCommand, at: Instant):
   if (typedName !== command.name && !isNameHidden)
     events.push({ type: 'guest-renamed', participantId, name: typedName, at })
 
-  if (guestId) events.push({ type: 'written-in', participantId, keys: keysWrittenBy(board, guestId), browser, at })
+  if (guestId)
+    events.push({ type: 'written-in', participantId, keys: keysWrittenBy(board, guestId, here), browser, at })
   return ok(events)
 }
 
 function checkAdmitSeat(board: Board, here: Participant | undefined, command: AdmitSeatCommand): RefusalCode | null {
-  const { participantId, seat, guestId, welcome: { checkedIn = false, code } = {} } = command
+  const { participantId, seat, guestId, welcome: { checkedIn, code } = {} } = command
   if (here && here.removedAt !== null) return 'removed-from-board'
   if (!here && board.participants.has(participantId)) return 'id-taken'
   if (seatNeedsSignIn(board, here, seat)) return 'sign-in-needed'
-  if (board.stage === 'closed' && !tookPart({ checkedIn, participant: here ?? null })) return 'board-closed'
+  if (missedMeeting(board, here, checkedIn)) return 'board-closed'
 
-  // A browser with a guest was admitted before. Any other is checked as a guest is on an open board, so that a forwarded
+  // A browser with a guest was admitted before. Any other is checked as a guest without an RSVP is, so that a forwarded
   // link doesn't open a restricted one.
-  return guestId ? null : checkAdmission({ ...board, stage: 'running' }, true, code ? { code } : {})
+  return guestId ? null : checkLockAndWhoCanJoin(board, { guest: true, ...(code && { code }) })
 }
 
-function keysWrittenBy({ topics, lines }: Board, guestId: Id): string[] {
+/** Whether the board has closed without the seat's guest. Those who took part can still join its closing round. */
+export function missedMeeting({ stage }: Board, here: Participant | undefined, checkedIn = false): boolean {
+  return stage === 'closed' && !tookPart({ checkedIn, participant: here ?? null })
+}
+
+/** What a guest brings into a merge. Their rating comes along only if the seat's participant has none. */
+function keysWrittenBy({ topics, lines }: Board, guestId: Id, here: Participant | undefined): string[] {
   const texts = [...rowsOfAuthor(topics, guestId), ...rowsOfAuthor(lines, guestId)]
   const introduced = [...topics.values()].filter(({ introducerId }) => introducerId === guestId)
-  return [...texts.map(({ id }) => id), ...introduced.map(({ id }) => writtenKeys.intro(id))]
+  const rating = here?.rating ? [] : [writtenKeys.rating]
+  return [...rating, ...texts.map(({ id }) => id), ...introduced.map(({ id }) => writtenKeys.intro(id))]
 }
 
 /**

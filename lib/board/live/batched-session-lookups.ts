@@ -78,11 +78,11 @@ shared.__quorumIdentify ??= createSessionLookupBatcher((boardId, sessionIds) =>
 )
 
 /** Looks up the person behind a session or an RSVP. Resolves to null if it has ended. */
-export const identifySession: Identify = shared.__quorumIdentify
+export const identifyById: Identify = shared.__quorumIdentify
 
 /** The person whom a claim names, even if their browser isn't admitted yet. */
 export async function identifyNamedPerson(boardId: Id, claim: Claim): Promise<Identity | null> {
-  const found = lookupIdsOf(claim).map(async (id) => [id, await identifySession(boardId, id)] as const)
+  const found = lookupIdsOf(claim).map(async (id) => [id, await identifyById(boardId, id)] as const)
   return namedIdentityOf(claim, new Map(await Promise.all(found)))
 }
 

@@ -59,6 +59,7 @@ export type SenderFacts = {
   /** The sender is only the acting moderator, who stands in while no moderator is connected. */
   deputy: boolean
   guest: boolean
+  hasBoardName?: boolean
   removed: boolean
   /** The table that the sender chose. */
   table: number | null

@@ -197,7 +197,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'remove-takeaway':
       return checkChangeOwnTakeaway(situation)
     case 'change-name':
-      return situation.me?.guest ? null : 'guests-only'
+      return situation.me?.guest || situation.me?.hasBoardName ? null : 'guests-only'
 
     case 'vote':
       return checkVote(situation, command.topicId)

@@ -209,6 +209,7 @@ const me = z.strictObject({
   id,
   name: z.string(),
   guest: z.boolean(),
+  hasBoardName: flag.describe('Their name was changed for this board, so they can change it when signed in, too.'),
   moderator: z.boolean(),
   removed: z.boolean(),
   votes: z.array(id).describe('A topic id for each of their votes, in order of `position`.'),

@@ -76,6 +76,7 @@ export function privateViewOfParticipant(board: Board, participantId: Id, modera
     id: participantId,
     name: participant.name,
     guest: participant.personId === null,
+    ...(participant.hasBoardName && { hasBoardName: true }),
     moderator,
     removed: participant.removedAt !== null,
     votes,

@@ -120,13 +120,14 @@ export class CommandBatch {
    * guest and has since signed in, the guest is first merged with the member.
    */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
-    const hash = commandHashOf(command)
+    const seatBrowser = seatBrowserOf(claim, who)
+    // With a seat, only the same browser can repeat a command. Otherwise a repeat would confirm an anonymous author.
+    const hash = commandHashOf(seatBrowser ? { ...command, seatBrowser } : command)
     const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer) return earlierAnswer
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
     const closed = bypassesChecks && this.#status !== 'draft' ? null : refuseIfCanceledOrDraft(this.#status, who)
     if (closed) return closed
-    const seatBrowser = seatBrowserOf(claim, who)
     const isMember = who !== null && !who.seat
     if (isMember && !bypassesChecks) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
@@ -200,7 +201,9 @@ export class CommandBatch {
     const { claim } = request
     const guest = this.#guest(claim.guest)
     const isGuestHere = guest?.removedAt === null
-    const staysGuest = isGuestHere ? !request.merge : guest !== undefined && isRemovedByModerator(guest)
+    // A guest whom a moderator removed can't come back with a seat.
+    const wasRemoved = guest !== undefined && isRemovedByModerator(guest)
+    const staysGuest = wasRemoved || (isGuestHere && !request.merge)
     if (staysGuest || request.member) return this.#join(request, null)
 
     const closed = refuseIfCanceledOrDraft(this.#status, who)

@@ -74,11 +74,11 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     'event-role-assigned': async ({ eventId, role }, to) => {
       const found = await store.findRoleAssignmentByEmail(eventId, role, to)
       if (found?.event.status !== 'published' || isOver(found.event)) return null
-      const { event, personId, hasSeat } = found
+      const { event, personId, hasRsvp } = found
       const joinPath = await findPersonalMeetingPath(event.id, personId)
       const site = await getSite(visitor)
       const { subject, text } = roleMailTexts()[role].assigned
-      const seat: MailBlock[] = hasSeat
+      const seat: MailBlock[] = hasRsvp
         ? []
         : [{ text: t('You don’t have a seat yet. Save one, so you get the details.') }]
       return renderMail(

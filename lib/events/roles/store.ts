@@ -158,16 +158,16 @@ export async function findRoleAssignmentByEmail(
   eventId: string,
   role: EventRole,
   email: string,
-): Promise<{ event: Event; personId: string; hasSeat: boolean } | null> {
+): Promise<{ event: Event; personId: string; hasRsvp: boolean } | null> {
   const row = await db().eventRole.findFirst({
     where: { eventId, role, person: { email, removedAt: null } },
     select: {
       event: true,
       personId: true,
-      person: { select: { rsvps: { where: { eventId, status: 'going' }, select: { id: true } } } },
+      person: { select: { rsvps: { where: { eventId, status: { not: 'cancelled' } }, select: { id: true } } } },
     },
   })
-  return row && { event: row.event, personId: row.personId, hasSeat: row.person.rsvps.length > 0 }
+  return row && { event: row.event, personId: row.personId, hasRsvp: row.person.rsvps.length > 0 }
 }
 
 /** The address and role of everyone with a role other than moderator, one entry per role. Skips blocked people. */

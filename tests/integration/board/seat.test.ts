@@ -1,3 +1,5 @@
+import { visitor } from '#lib/auth/actor'
+import { getMeetingLinkPageData } from '#lib/events/meeting-links'
 import type { ServerResponse } from 'node:http'
 import { describe, expect, it } from 'vitest'
 import { makeSeatCookie } from '#lib/auth/seat-cookie'
@@ -105,6 +107,27 @@ describe('one seat', () => {
     expect(await db().person.findUnique({ where: { id: ana.id } })).toMatchObject({ name: 'Ana' })
   })
 
+  it('lets its owner correct a name that was changed by the link', async () => {
+    const { phone, laptop, joinToken, names } = await aMeeting()
+    await laptop.join({ joinToken, name: 'A colleague' })
+    expect(await phone.send({ type: 'change-name', name: 'Ana' })).toBe('accepted')
+    expect(await names()).toEqual(['Ana', 'Mo'])
+  })
+
+  it('does not reveal an author by answering the repeat of another browser’s command', async () => {
+    const { id, phone, laptop, joinToken } = await aMeeting()
+    await laptop.join({ joinToken })
+    const secret = aCommand({ type: 'propose', title: 'My burnout', anonymous: true })
+    accepted(await runBoardCommand(await phone.claim(), id, secret))
+    expect(codeOf(await runBoardCommand(await laptop.claim(), id, secret))).toBe('id-reused')
+  })
+
+  it('joins with the name that the page of its link sends', async () => {
+    const { laptop, joinToken } = await aMeeting()
+    const page = await getMeetingLinkPageData(visitor, joinToken)
+    expect(await laptop.join({ joinToken, name: page?.boardName })).toBe('accepted')
+  })
+
   it('is reached by download, hiding, blocking and deletion', async () => {
     const { mo, ana, host, laptop, vote, joinToken } = await aMeeting()
     await laptop.join({ joinToken, name: 'Zora Quill' })
@@ -197,9 +220,12 @@ describe('a new browser', () => {
   })
 
   it.each([true, false])('joins the closing round only if its guest took part: %s', async (tookPart) => {
-    const { host, phone, laptop, vote, joinToken } = await aMeeting()
+    const { id, host, phone, laptop, vote, joinToken, namedSeat } = await aMeeting()
     if (tookPart) await phone.send(vote)
     await host.send({ type: 'set-phase', phase: 'closed' })
+
+    laptop.keep(namedSeat)
+    expect(await getSeatOnBoard(await laptop.claim(), id)).toEqual(tookPart ? { name: 'Ana', state: 'named' } : null)
     expect(await laptop.join({ joinToken })).toBe(tookPart ? 'accepted' : 'board-closed')
   })
 

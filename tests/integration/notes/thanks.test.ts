@@ -34,6 +34,11 @@ async function aPastEvent(names: string[], over = 2 * day) {
   return { olga, event: past }
 }
 
+async function signedIn(name: string) {
+  const person = await db().person.findUniqueOrThrow({ where: { email: `${name}@example.org` } })
+  return { ...person, kind: 'member', sessionId: person.id } as const
+}
+
 it('thanks each guest once when the notes are published', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo'])
   await emailNotesToGuests(event.id)
@@ -83,6 +88,7 @@ it('thanks people who came without a seat', async () => {
   valued(await submitFeedback(link, { action: 'rate', value: 5 }))
   valued(await submitFeedback(link, { action: 'subscribe' }))
   expect(await getFeedbackPageData(visitor, link)).toMatchObject({ hasRating: true, subscribed: true })
+  expect(await getFeedbackPageData(await signedIn('bo'), link)).toMatchObject({ rating: 5 })
 })
 
 it('waits for the next publication if the notes are unpublished before it goes out', async () => {
@@ -128,6 +134,7 @@ it('takes a rating and a subscription from the buttons behind its link', async (
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ hasRating: true, subscribed: true })
+  expect(await getFeedbackPageData(await signedIn('ana'), ana)).toMatchObject({ rating: 4 })
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 1, values: null })
   for (const name of ['bo', 'cy']) valued(await submitFeedback(await tokenOf(name), { action: 'rate', value: 5 }))
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })

@@ -71,6 +71,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     member,
     invitedName: seat?.name,
     seat: await getSeatOnBoard(claim, event.id),
+    seatCallPath: seat?.joinPath ?? null,
     hasRsvp: seat !== null || isActiveRsvp(event.mine?.state),
     moderator: kind === 'moderator',
     going,
@@ -101,6 +102,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         ...meeting,
         next,
         logoUrl,
+        rsvpsClosed: event.rsvpsClosed,
         callUrl: joinPath ?? seat?.joinPath ?? callUrl,
         joinAddress: joinCode && shareableSiteUrl(env()) + paths.joinBoard(joinCode),
       }}
