@@ -6,9 +6,10 @@ import { isClosed, recordMeetings } from '#tests/season/meetings'
 import { agreement } from '#tests/season/oracles/agreement'
 import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
+import { onePerson } from '#tests/season/oracles/one-person'
 import { secrets } from '#tests/season/oracles/secrets'
 import { recordViews } from '#tests/season/oracles/twins'
-import { type Reading, readEvent, readMail, readSite } from '#tests/season/readings'
+import { type Reading, readEvent, readMail, readSite, readWithSeats } from '#tests/season/readings'
 import type { User } from '#tests/season/users'
 import { noteChoices, readEvents, type StoredEvent, type World } from '#tests/season/world'
 
@@ -27,7 +28,7 @@ export type Evidence = {
 
 type Oracle = (evidence: Evidence) => Iterable<Breach> | AsyncIterable<Breach>
 
-const oracles: Oracle[] = [secrets, agreement, offered, kept]
+const oracles: Oracle[] = [secrets, onePerson, agreement, offered, kept]
 
 /**
  * Reads what the last step changed and sent, and checks it.
@@ -60,6 +61,7 @@ async function gather(world: World, earlier: StoredEvent[], actor: User | undefi
   )
   const readings = await Promise.all([
     ...events.filter(isUsed).map((event) => readEvent(world, event, actor, everything)),
+    ...events.filter(({ board }) => board).map((event) => readWithSeats(world, event, everything)),
     everything ? readSite(world) : [],
   ])
   return { world, events, earlier, readings: readings.flat(), actor, everything }

@@ -1,7 +1,7 @@
 import ICAL from 'ical.js'
 import { db } from '#lib/db/client'
 import type { MailPart } from '#lib/mail/payload-and-template-types'
-import type { Person, World } from '#tests/season/world'
+import type { Person, StoredEvent, World } from '#tests/season/world'
 
 /** An event as a calendar program reads it from an attachment. */
 export type Entry = {
@@ -22,6 +22,8 @@ export type Mail = {
   subject: string
   text: string
   eventIds: string[]
+  /** The event, if the email asks to confirm an RSVP. */
+  requestEvent: string | null
   /** Those of the events that it names because the reader is invited. */
   invitedTo: string[]
   entries: Entry[]
@@ -29,7 +31,7 @@ export type Mail = {
   receivedAt: number
 }
 
-type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text'> & {
+type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text' | 'requestEvent'> & {
   payload: string
   messageEvent: string | null
   attachments: { content: string }[]
@@ -42,7 +44,8 @@ const withoutIsolates = (text: string) => text.replace(/[\u2068\u2069]/g, '')
 export async function collectMail(world: World): Promise<[Person, Mail][]> {
   const rows = await db().$queryRaw<Row[]>`
     WITH sent AS (DELETE FROM "LocalMail" RETURNING *)
-    SELECT m."kind", s."recipient" AS "to", s."subject", s."text", s."attachments", m."payload"::text, g."eventId" AS "messageEvent"
+    SELECT m."kind", s."recipient" AS "to", s."subject", s."text", s."attachments", m."payload"::text, g."eventId" AS "messageEvent",
+           (SELECT "eventId" FROM "RsvpRequest" WHERE "id"::text = m."payload"->>'requestId') AS "requestEvent"
       FROM sent s JOIN "OutgoingMail" m ON m."id" = s."id"::uuid
       LEFT JOIN "GuestMessage" g ON g."id"::text = m."payload"->>'messageId' ORDER BY s."createdAt"`
   return rows.flatMap(({ payload, messageEvent, attachments, ...row }): [Person, Mail][] => {
@@ -77,6 +80,33 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
 export function invitationTokens({ inbox, email }: Person, event: { id: string }): string[] {
   const button = new RegExp(`(?<=/invitation/)${event.id}[\\w.-]+`, 'g')
   return [...new Set(inbox.flatMap(({ to, text }) => (to === email && text.match(button)) || []))]
+}
+
+/** A personal link in an email or its calendar entry. `kind` is the first part of its path. */
+export type Link = {
+  kind: 'rsvp' | 'feedback' | 'j' | 'seat' | 'invitation' | 'undo-series'
+  token: string
+  to: string
+  event: StoredEvent | undefined
+}
+
+/** All links that a person got, also at former addresses. Each comes once, in the order of its latest arrival. */
+export function linksOf({ events }: World, { inbox }: Person): Link[] {
+  const links = new Map<string, Link>()
+  for (const mail of inbox) {
+    const text = [mail, ...mail.entries].map((part) => part.text).join('\n')
+    for (const [path, kind, token = ''] of text.matchAll(
+      /\/(rsvp|feedback|j|seat|invitation|undo-series)\/([\w.-]+\w)/g,
+    )) {
+      // The token of a Confirm link names a request, which only the email relates to its event.
+      const event =
+        events.find((one) => [one, ...one.rsvps].some(({ id }) => token.startsWith(id))) ??
+        events.find(({ id }) => id === mail.requestEvent)
+      links.delete(mail.to + path)
+      links.set(mail.to + path, { kind: kind as Link['kind'], token, to: mail.to, event })
+    }
+  }
+  return [...links.values()]
 }
 
 function entriesIn(text: string, receivedAt: number): Entry[] {

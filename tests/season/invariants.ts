@@ -13,6 +13,8 @@ import { withRowsOf } from '#lib/events/with/rules'
 import { guestRows } from '#lib/export/rules-guests'
 import { Breach } from '#tests/season/breach'
 import { calendarOf, invitationTokens, type Mail } from '#tests/season/inbox'
+import { countHeads, meetingOf, tookPart } from '#tests/season/meetings'
+import { hasActiveRsvp } from '#tests/season/users'
 import {
   attends,
   isOver,
@@ -176,7 +178,7 @@ async function checkPages(world: World, event: StoredEvent): Promise<void> {
 }
 
 /** Moderators need no seat. */
-function checkSecrets(world: World, person: Person, events: StoredEvent[], text: string, where: string): void {
+export function checkSecrets(world: World, person: Person, events: StoredEvent[], text: string, where: string): void {
   const mayEnter = (event: StoredEvent, way: 'in-person' | 'online') => {
     const rsvp = rsvpOf(event, person)
     return event.moderators.includes(person.id) || (isGoing(rsvp) && attends(event, rsvp, way))
@@ -201,7 +203,13 @@ function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))
   const detail = `“${mail.subject}” to ${mail.to}`
   checkSecrets(world, person, events, [mail, ...mail.entries].map(({ text }) => text).join('\n'), detail)
-  if ((mail.isBulk || mail.text.includes('/invitation/')) && (person.unsubscribed || person.blocked))
+  if (mail.subject.startsWith('Thanks for coming') && !events.some((event) => mayHaveCome(world, person, event)))
+    throw new Breach('Only those who came are thanked for coming', detail)
+  // For a guest with an RSVP, an invitation's page only shows that RSVP.
+  const invites = world.events.some(
+    (event) => mail.text.includes(`/invitation/${event.id}`) && !hasActiveRsvp(event, person),
+  )
+  if ((mail.isBulk || invites) && (person.unsubscribed || person.blocked))
     throw new Breach('No bulk email after an unsubscribe', detail)
   if (
     events.length > 0 &&
@@ -209,6 +217,12 @@ function checkMail(world: World, person: Person, mail: Mail): void {
     ![...aboutNotes, 'rsvp-cancelled', 'moderator-chosen', 'moderator-released'].includes(mail.kind)
   )
     throw new Breach('No email invites to an event that is over', detail)
+}
+
+/** If no one was counted, everyone with a seat may have come. */
+function mayHaveCome(world: World, person: Person, event: StoredEvent): boolean {
+  if (tookPart(meetingOf(world, event), person.name)) return true
+  return isGoing(rsvpOf(event, person)) && countHeads(world, event) === null
 }
 
 /** A seat that the change frees is news of its own. */
@@ -254,7 +268,14 @@ function checkLastMail(world: World, person: Person, event: StoredEvent): void {
   if (!last) throw breach('never got an email')
   if (saysCanceled(last)) throw breach('last heard that it is canceled')
   if (!last.text.includes(formatEventTime({ ...event, hasTime: true }, 'h12'))) throw breach('has another time')
-  if (!namesPlace(last, event, rsvp)) throw breach('has another place')
+  if (!namesPlace(last, event, rsvp) && !hasChosenPlaceSince(world, last, event, rsvp))
+    throw breach('has another place')
+}
+
+function hasChosenPlaceSince(world: World, mail: Mail, event: StoredEvent, rsvp: Rsvp | undefined): boolean {
+  const chosen = rsvp?.status === 'waitlisted' && world.switchedTo.get(rsvp.id)
+  if (!chosen || chosen.at < mail.receivedAt) return false
+  return chosen.place === (attends(event, rsvp, 'in-person') ? event.place : null)
 }
 
 /** People who were invited and have not answered know the same, if the organizer chose to tell them. */

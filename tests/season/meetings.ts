@@ -1,4 +1,5 @@
-import { isOver, type StoredEvent, type World } from '#tests/season/world'
+import type { User } from '#tests/season/users'
+import { isOver, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
 
 /** Who came to an event and what they did there, by the names of users. */
 export type Meeting = {
@@ -9,13 +10,19 @@ export type Meeting = {
   opened: Set<string>
   /** Who is on the board, also by a topic in their RSVP. */
   onBoard: Set<string>
-  /** Who did anything on the board while the meeting was on. No one else can have taken part there. */
+  /** Who joined the board or acted on it while the meeting was on. */
   active: Set<string>
-  /** Who joined the board while the event ran, and so took part for certain. */
-  joined: Set<string>
-  checkedIn: Set<string>
+  /** Who did so in a discussion before Join opened. They read its notes, but nothing of the meeting. */
+  early: Set<string>
+  /** Who was checked in, and how it first happened. */
+  checkedIn: Map<string, 'door' | 'link'>
+  /** How many were added at the door with only a name. */
   walkIns: number
-  rated: Set<string>
+  /** Who has pressed a button to join the board, or voted, in any browser. */
+  seatUsed: Set<string>
+  votes: { by: string; topicId: string }[]
+  /** Who has rated, and in which browser they last did so on the board. */
+  rated: Map<string, User | undefined>
   /** The planted words in the notes that someone saved, and in those that are published. */
   saved: Set<string>
   published: Set<string>
@@ -27,10 +34,10 @@ export type Meeting = {
 
 /** What is known of an event's meeting. */
 export function meetingOf(world: World, { id }: { id: string }): Meeting {
-  const meeting = world.meetings.get(id) ?? {
-    ...{ chathamHouse: false, notesHidden: false, walkIns: 0 },
-    ...{ opened: new Set(), onBoard: new Set(), active: new Set(), joined: new Set(), checkedIn: new Set() },
-    ...{ rated: new Set(), saved: new Set(), published: new Set(), editors: new Set() },
+  const meeting: Meeting = world.meetings.get(id) ?? {
+    ...{ chathamHouse: false, notesHidden: false, walkIns: 0, votes: [] },
+    ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
+    ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -40,22 +47,43 @@ export const hasStarted = (event: StoredEvent): boolean => event.startsAt.getTim
 
 export const isClosed = (event: StoredEvent): boolean => event.board?.stage === 'closed'
 
-/** Whether a meeting may be on. A moderator can begin it before its start. */
-export const isOn = (event: StoredEvent): boolean =>
-  !isOver(event) && !isClosed(event) && (hasStarted(event) || event.board?.stage === 'running')
+/** Join opens 15 minutes before the start. */
+export const isJoinOpen = (event: StoredEvent): boolean => event.startsAt.getTime() - 15 * 60_000 <= Date.now()
 
-/** Whether an event that had begun has moved to after its end, without published notes. */
+/** Whether using the board now is taking part. That follows the clock, whatever a moderator has started. */
+export const isOn = (event: StoredEvent): boolean =>
+  isJoinOpen(event) && !isOver(event) && !isClosed(event) && event.notes?.status !== 'published'
+
+export const tookPart = ({ active, checkedIn }: Meeting, name: string): boolean =>
+  active.has(name) || checkedIn.has(name)
+
+/** Records that someone has joined the board or acted on it. */
+export function recordUse(world: World, event: StoredEvent, name: string): void {
+  const { active, early } = meetingOf(world, event)
+  if (isOn(event)) active.add(name)
+  else if (!isJoinOpen(event) && !isClosed(event) && event.board?.phase === 'discussing') early.add(name)
+}
+
+const isUsedForMeeting = (before: StoredEvent, after: StoredEvent): boolean =>
+  isJoinOpen(after) && before.board?.version !== after.board?.version && !(isClosed(before) && isClosed(after))
+
+export function recordCheckIn({ checkedIn }: Meeting, name: string, by: 'door' | 'link'): void {
+  if (!checkedIn.has(name)) checkedIn.set(name, by)
+}
+
+/** Whether an event has moved into the future and to after its end, without published notes. */
 const isPutOff = (before: StoredEvent, after: StoredEvent): boolean =>
-  hasStarted(before) && !hasStarted(after) && before.endsAt <= after.startsAt && after.notes?.status !== 'published'
+  !hasStarted(after) && before.endsAt <= after.startsAt && after.notes?.status !== 'published'
 
 /** Records what the last step caused besides its own act. */
 export function recordMeetings(world: World): void {
   for (const event of world.events) {
     const meeting = meetingOf(world, event)
     if (meeting.before && isPutOff(meeting.before, event)) {
-      for (const people of [meeting.active, meeting.joined, meeting.checkedIn, meeting.rated]) people.clear()
+      for (const people of [meeting.active, meeting.early, meeting.checkedIn, meeting.rated]) people.clear()
       meeting.walkIns = 0
     }
+    if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
     meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)
@@ -64,7 +92,20 @@ export function recordMeetings(world: World): void {
       if (!word.held || !event.board?.texts.some(({ text }) => text === word.text)) continue
       word.held = false
       meeting.onBoard.add(word.by)
-      if (isOn(event)) meeting.active.add(word.by)
     }
   }
+}
+
+/** How many came by the season's own record, counted as “Attendance” in docs/events.md says. Null if there is no count. */
+export function countHeads(world: World, event: StoredEvent): number | null {
+  const meeting = meetingOf(world, event)
+  const { active, checkedIn, walkIns } = meeting
+  const members = world.users.flatMap(({ name, account }) => (account && tookPart(meeting, name) ? account : []))
+  const arrived = members.filter(({ name }) => checkedIn.has(name))
+  const hasDoor = walkIns > 0 || arrived.some(({ name }) => checkedIn.get(name) === 'door')
+  if (!hasDoor && active.size < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
+
+  const known = members.filter((member) => !hasDoor || rsvpOf(event, member))
+  const parties = arrived.reduce((sum, member) => sum + 1 + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
+  return Math.max(known.length, parties + walkIns, active.size)
 }

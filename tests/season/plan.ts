@@ -4,10 +4,13 @@ import * as accounts from '#tests/season/steps-accounts'
 import * as board from '#tests/season/steps-board'
 import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
+import * as links from '#tests/season/steps-links'
 import * as meetings from '#tests/season/steps-meetings'
 import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
+import * as series from '#tests/season/steps-series'
+import * as stranger from '#tests/season/steps-stranger'
 import * as talks from '#tests/season/steps-talks'
 import * as time from '#tests/season/steps-time'
 import { typedText } from '#tests/support/typed-text'
@@ -47,7 +50,21 @@ const beforeMeeting = inOrder(
   board.proposeByRsvp,
   board.anyOpenStep,
   fc.oneof(board.strangerJoins, board.lookAtBoard),
-  mostly(accounts.useForwarded),
+  fc.oneof(accounts.useForwarded, links.acceptOnLaptop),
+  mostly(inOrder(links.openTopics, maybe(links.proposeWithSeat), links.voteOnBoth)),
+  maybe(fc.oneof(links.openOthersTopics, stranger.takesSeat)),
+  rarely(inOrder(board.startVotingEarly, board.vote, rarely(board.discussEarly), board.strangerJoins, board.note)),
+)
+
+/** The minutes between the opening of Join and the start. */
+const arrival = inOrder(
+  links.joinOnLaptop,
+  maybe(links.joinOnLaptop),
+  maybe(links.joinAsSomeoneElse),
+  fc.oneof(board.joinBoard, board.vote, links.openTopics),
+  rarely(door.checkGuestIn),
+  rarely(inOrder(guests.changeAddress, stranger.opensAllLinks)),
+  rarely(inOrder(fc.oneof(meetings.postpone, meetings.delay), atUpcoming(guests.giveUpSeat))),
 )
 
 /** Topics arrive between the organizer's look at an invitation and its sending. */
@@ -61,12 +78,12 @@ const earlyClose = inOrder(
 const meeting = inOrder(
   rarely(notes.save),
   board.joinBoard,
-  door.checkGuestIn,
-  maybe(door.addByName),
-  maybe(door.addByAddress),
+  mostly(inOrder(door.checkGuestIn, maybe(door.addByName), maybe(door.addByAddress))),
   board.propose,
   board.propose,
   board.vote,
+  maybe(fc.oneof(links.voteOnBoth, links.proposeWithSeat)),
+  maybe(fc.oneof(stranger.pressesJoin, stranger.takesSeat)),
   maybe(board.changeName),
   maybe(inOrder(board.takeOver, rarely(board.tighten), mostly(board.actingSetsPrivacy), maybe(board.actingUndoes))),
   rarely(board.loosen),
@@ -127,7 +144,7 @@ const oneEvent = inOrder(
     { weight: 1, arbitrary: slowInvitation },
   ),
   guests.rush,
-  maybe(guests.setRegular),
+  mostly(fc.oneof(guests.setRegular, series.book, series.bookAndUndo)),
   maybe(organizer.giveRole),
   mostly(inOrder(talks.addTalk, talks.addTalk, rarely(talks.declineTalk))),
   beforeMeeting,
@@ -137,8 +154,10 @@ const oneEvent = inOrder(
   time.lastDay,
   guests.giveUpSeat,
   episode,
+  time.joinOpens,
+  atLatest(arrival),
   time.meetingStarts,
-  atLatest(inOrder(meeting, ending, maybe(meetings.copy))),
+  atLatest(inOrder(meeting, ending, stranger.opensAllLinks, rarely(stranger.takesSeat), maybe(meetings.copy))),
 )
 
 /** How the series begins, and what happens then. */

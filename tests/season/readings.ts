@@ -23,9 +23,10 @@ import { getFrequentTopics } from '#lib/notes/queries-similar-topics'
 import { getOwnData } from '#lib/privacy/queries'
 import type { Result } from '#lib/result'
 import { searchSite } from '#lib/search/queries'
+import { claimOf } from '#tests/season/browser'
 import type { Mail } from '#tests/season/inbox'
 import { type Standing, standingOf } from '#tests/season/standing'
-import { actorOf, claimOf, organizerName, type User, visitorName } from '#tests/season/users'
+import { actorOf, organizerName, type User, visitorName } from '#tests/season/users'
 import type { Person, StoredEvent, World } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
@@ -154,10 +155,25 @@ export async function readEvent(
     return [...alike.values()]
       .flatMap((group) => group.slice(0, 1))
       .map(async ({ user }) => {
-        const value = await read({ actor: actorOf(user), claim: claimOf(user, event), event })
+        const value = await read({ actor: actorOf(user), claim: await claimOf(user, event), event })
         return { user, source, event, about: rules.aboutOthers ? others : [event], value }
       })
   })
+  return Promise.all(readings)
+}
+
+/** What the browsers that a link has admitted read of a board, also after their seat has ended. */
+export async function readWithSeats(world: World, event: StoredEvent, everything: boolean): Promise<Reading[]> {
+  const others = world.events.filter((one) => one !== event)
+  const users = world.linkUsers.filter(({ link }) => link.admittedTo.has(event.id))
+  const readings = Object.entries(sources)
+    .filter(([source, { needsBoard }]) => (everything ? needsBoard : source === board))
+    .flatMap(([source, { read, aboutOthers }]) =>
+      users.map(async (user) => {
+        const value = await read({ actor: actorOf(user), claim: await claimOf(user, event), event })
+        return { user, source, event, about: aboutOthers ? others : [event], value }
+      }),
+    )
   return Promise.all(readings)
 }
 

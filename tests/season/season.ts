@@ -11,7 +11,7 @@ import { newTwin, twins } from '#tests/season/oracles/twins'
 import { type Plan, plans } from '#tests/season/plan'
 import { settle } from '#tests/season/step'
 import { whereabouts } from '#tests/season/steps-organizer'
-import { absentName, organizerName, signIn, strangerName, type User, visitorName } from '#tests/season/users'
+import { absentName, newUser, organizerName, signIn, strangerName, type User, visitorName } from '#tests/season/users'
 import { wordsOfUser } from '#tests/season/words'
 import { guestNames, names, type Person, type World } from '#tests/season/world'
 import { aMember, valued } from '#tests/support/factories'
@@ -99,8 +99,8 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
   const accounts = [organizer, ...people, await aMember(absentName)]
   for (const account of accounts) await signIn(account)
   const users: User[] = [
-    ...[visitorName, strangerName, ...guestNames].map((name) => ({ name, account: null, guestIds: new Map() })),
-    ...accounts.map((account) => ({ name: account.name, account, guestIds: new Map() })),
+    ...[visitorName, strangerName, ...guestNames].map((name) => newUser(name)),
+    ...accounts.map((account) => newUser(account.name, account)),
   ]
   const times = { startTime: '18:00', endTime: '19:00', timeZone: 'America/Los_Angeles' }
   const common = { ...whereabouts, ...times, plusOnes: 1, wantedHosts: 1, ...settings }
@@ -116,6 +116,7 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
     organizer,
     people,
     users,
+    linkUsers: [],
     words: users.flatMap(({ name }) => (name === visitorName ? [] : wordsOfUser(name))),
     wordsMade: 0,
     seenByOrganizer: new Set(),
@@ -128,6 +129,7 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
     events: [],
     doorCodes: new Map(),
     changedQuietly: new Map(),
+    switchedTo: new Map(),
     untold: new Map(),
     editedByHand: new Map(),
     firstQuestions: new Map(),

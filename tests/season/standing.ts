@@ -1,6 +1,6 @@
-import { meetingOf } from '#tests/season/meetings'
-import { actorOf, hasRole, isActingModerator, isAppointed, organizerName, type User } from '#tests/season/users'
-import { rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+import { meetingOf, tookPart } from '#tests/season/meetings'
+import { hasRole, hasSeat, isActingModerator, isAppointed, organizerName, type User } from '#tests/season/users'
+import type { StoredEvent, World } from '#tests/season/world'
 
 /** What a user is at an event. Each role includes those with more rights. */
 export type Standing = {
@@ -18,16 +18,15 @@ export type Standing = {
 
 export function standingOf(world: World, event: StoredEvent, user: User): Standing {
   const meeting = meetingOf(world, event)
-  const actor = actorOf(user)
   const appointed = isAppointed(event, user)
-  const checkedIn = actor.kind === 'member' && Boolean(rsvpOf(event, actor)?.cameAt)
+  const isKnown = !user.link || hasSeat(user, event)
   return {
     organizer: user.name === organizerName,
     appointed,
     moderator: appointed || isActingModerator(event, user),
     host: appointed || hasRole(event, user, 'host'),
     editor: appointed || hasRole(event, user, 'note-taker'),
-    onBoard: meeting.onBoard.has(user.name),
-    tookPart: checkedIn || meeting.active.has(user.name),
+    onBoard: isKnown && meeting.onBoard.has(user.name),
+    tookPart: isKnown && (tookPart(meeting, user.name) || meeting.early.has(user.name)),
   }
 }

@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import type { Result } from '#lib/result'
 import { check } from '#tests/season/check'
 import { setClock } from '#tests/season/clock'
-import { hasStarted } from '#tests/season/meetings'
+import { isJoinOpen } from '#tests/season/meetings'
 import { findUser, type User, type Who } from '#tests/season/users'
 import { isOver, labelOf, names, type Person, type StoredEvent, type World } from '#tests/season/world'
 import { runDueJobs } from '#tests/support/due-jobs'
 
-/** Which event a step is about: one that is not over, or the one that started last. */
+/** Which event a step is about: one that is not over, or the one whose Join opened last. */
 type When = 'upcoming' | 'latest'
 
 /** One thing that happens in a season. The site may refuse it; the invariants hold either way. */
@@ -23,6 +23,10 @@ type Drawn<Choices> = { [Key in keyof Choices]: fc.Arbitrary<Choices[Key]> }
 
 /** Mostly the next event, so that features meet. */
 const eventNumber = fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 0, 1, 2)
+
+/** Which of several things. */
+export const which = fc.nat(5)
+export const pick = <T>(all: T[], at: number): T | undefined => all[at % all.length]
 
 /** The words of all kinds of steps that were made with `userStep`. Each must succeed in the seasons of `npm test`. */
 export const userStepKinds = new Set<string>()
@@ -81,13 +85,13 @@ function stepsOf<Choices extends object>(
 
 function sceneOf(world: World, who: Who, when: When, number: number): UserScene | null {
   const upcoming = world.events.filter((event) => !isOver(event))
-  const latest = world.events.findLast((event) => event.status === 'published' && hasStarted(event))
+  const latest = world.events.findLast((event) => event.status === 'published' && isJoinOpen(event))
   const event = (when === 'latest' && latest) || upcoming[number % upcoming.length]
   const user = event && findUser(world, event, who)
   return event && user ? { world, user, event } : null
 }
 
-/** The same steps, about the event that started last: it is running, or over. */
+/** The same steps, about the event whose Join opened last: it is running, or over. */
 export function atLatest(steps: fc.Arbitrary<Step[]>): fc.Arbitrary<Step[]> {
   return steps.map((all) => all.map((one) => (world, when) => one(world, when ?? 'latest')))
 }

@@ -1,11 +1,13 @@
 import fc from 'fast-check'
-import { acceptInvitation } from '#lib/events/announcements/invitation'
+import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { look } from '#tests/season/boards'
+import { post } from '#tests/season/browser'
 import { invitationTokens } from '#tests/season/inbox'
 import { meetingOf } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
+import { declineSeat } from '#tests/season/steps-links'
 import { isGuest, signIn } from '#tests/season/users'
 import { guestNames, names } from '#tests/season/world'
 import { aMember } from '#tests/support/factories'
@@ -33,9 +35,11 @@ export const useForwarded = userStep(
     const { world, user, event } = scene
     const from = world.people.findLast((person) => invitationTokens(person, event).length > 0)
     const [token] = from ? invitationTokens(from, event) : []
-    if (!from || !token) return null
+    if (!from || !token || user.account) return null
     user.forwarded = { token, from: from.name }
-    return acceptInvitation(token, fillInForm(scene))
+    const done = await post(user, invitationRoute, { token }, fillInForm(scene))
+    await declineSeat(scene)
+    return done
   },
 )
 
@@ -52,8 +56,9 @@ export const deleteAccount = userStep(
     Object.assign(user, { account: null, deleted: true })
     world.people = world.people.filter((person) => person !== account)
     const kinds = ['name', 'address', ...(words ? ['topic', 'note', 'takeaway'] : [])]
+    // Anonymous topics stay, since deleting them would reveal their author.
     for (const word of world.words)
-      if (word.by === user.name && (kinds.includes(word.kind) || word.held)) word.removed = true
+      if (word.by === user.name && !word.anonymous && (kinds.includes(word.kind) || word.held)) word.removed = true
     return done
   },
 )

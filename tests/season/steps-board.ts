@@ -5,21 +5,19 @@ import { getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link-actions'
 import { rsvpActionBody } from '#lib/events/schema'
+import type { Result } from '#lib/result'
 import { join, look, type Order, send } from '#tests/season/boards'
-import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'
+import { hasStarted, isJoinOpen, isOn, meetingOf, tookPart } from '#tests/season/meetings'
 import { authorAmong } from '#tests/season/oracles/twins'
-import { type UserScene, userStep, weighted } from '#tests/season/step'
+import { pick, type UserScene, userStep, weighted, which } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
-import { actorOf, findUser, type User, type Who } from '#tests/season/users'
+import { actorOf, findUser, hasSeat, type User, type Who } from '#tests/season/users'
 import { newWord, plant, type Word, wordsIn } from '#tests/season/words'
 import { guestNames, names } from '#tests/season/world'
 
 const anyone = [...names, ...guestNames, ...guestNames] as const
 const moderators = ['moderator', 'moderator', 'moderator', 'organizer', 'acting moderator'] as const
 
-/** Which of several things on the board. */
-const which = fc.nat(5)
-const pick = <T>(all: T[], at: number): T | undefined => all[at % all.length]
 const shownTopics = ({ topics }: BoardPage) =>
   topics.filter(({ hidden }) => !hidden).toSorted((a, b) => a.position - b.position)
 
@@ -31,7 +29,7 @@ async function write(
 ) {
   const word = newWord(scene.world, kind, scene.user.name, scene.event.id)
   const done = await send(scene, (page) => choose(word, page))
-  if (done.ok) plant(scene.world, word)
+  if (done.ok) plant(scene.world, { ...word, typedIn: scene.user })
   return done
 }
 
@@ -41,7 +39,7 @@ export const lookAtBoard = userStep(
   {},
   async (scene) => {
     const page = await look(scene)
-    return page.ok && scene.user.account ? join(scene, true) : page
+    return page.ok && scene.user.account ? join(scene, { watching: true }) : page
   },
 )
 
@@ -57,10 +55,17 @@ function partnerOf({ world, user, event }: UserScene, who: Who): User | undefine
   return other !== user && !other?.account?.blocked && !user.account?.blocked ? other : undefined
 }
 
+export function proposeTopic(scene: UserScene, anonymous: boolean): Promise<Result<unknown>> {
+  return write(scene, 'topic', (word) => {
+    word.anonymous = anonymous
+    return { type: 'propose', title: word.text, ...(anonymous && { anonymous }) }
+  })
+}
+
 export const propose = userStep(
   'PERSON and another join the board of EVENT, and one proposes a topic',
   anyone,
-  { other: fc.constantFrom(...anyone) },
+  { other: fc.constantFrom(...anyone), anonymous: fc.boolean() },
   async (scene, chosen) => {
     const { world, user, event } = scene
     const other = partnerOf(scene, chosen.other)
@@ -68,7 +73,7 @@ export const propose = userStep(
     if (!joined.ok) return joined
     const isPair = other && (await join({ ...scene, user: other })).ok
     const author = isPair ? authorAmong(world, event, [user, other]) : user
-    return write({ ...scene, user: author }, 'topic', ({ text }) => ({ type: 'propose', title: text }))
+    return proposeTopic({ ...scene, user: author }, chosen.anonymous)
   },
 )
 
@@ -103,12 +108,31 @@ export const proposeByRsvp = userStep(
   },
 )
 
+export async function castVote(scene: UserScene, at: number): Promise<Result<unknown>> {
+  let topicId: string | undefined
+  const done = await send(scene, (page) => {
+    topicId = pick(shownTopics(page), at)?.id
+    return topicId ? { type: 'vote', topicId } : null
+  })
+  if (!done.ok || !topicId) return done
+
+  const { seatUsed, votes } = meetingOf(scene.world, scene.event)
+  seatUsed.add(scene.user.name)
+  votes.push({ by: scene.user.name, topicId })
+  return done
+}
+
 export const vote = userStep('PERSON votes on the board of EVENT', anyone, { which }, (scene, { which }) =>
-  send(scene, (page) => {
-    const topic = pick(shownTopics(page), which)
-    return topic && { type: 'vote', topicId: topic.id }
-  }),
+  castVote(scene, which),
 )
+
+const startEarly = (phase: 'voting' | 'discussing') =>
+  userStep(`PERSON starts ${phase} long before EVENT`, ['moderator'], {}, async (scene) =>
+    isJoinOpen(scene.event) ? null : send(scene, () => ({ type: 'set-phase', phase })),
+  )
+
+export const startVotingEarly = startEarly('voting')
+export const discussEarly = startEarly('discussing')
 
 export const note = userStep(
   'PERSON writes a note on the board of EVENT',
@@ -244,8 +268,9 @@ function forgetTakeaway({ world }: UserScene, text: string | undefined): void {
 
 /** Mostly someone who was at the meeting, since others can't join a closed board. */
 function attendee(scene: UserScene, at: number): UserScene {
-  const { joined } = meetingOf(scene.world, scene.event)
-  const users = scene.world.users.filter(({ name, deleted }) => joined.has(name) && !deleted)
+  const { world, event } = scene
+  const browsers = [...world.linkUsers.filter((user) => hasSeat(user, event)), ...world.users]
+  const users = browsers.filter(({ name, deleted }) => tookPart(meetingOf(world, event), name) && !deleted)
   return { ...scene, user: pick(users, at) ?? scene.user }
 }
 
@@ -289,7 +314,7 @@ export const rate = userStep(
   async (drawn, { which }) => {
     const scene = attendee(drawn, which)
     const done = await send(scene, () => ({ type: 'rate', value: 4 }))
-    if (done.ok) meetingOf(scene.world, scene.event).rated.add(scene.user.name)
+    if (done.ok) meetingOf(scene.world, scene.event).rated.set(scene.user.name, scene.user)
     return done
   },
 )

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { newId } from '#lib/ids'
-import { meetingOf } from '#tests/season/meetings'
+import { meetingOf, recordCheckIn } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
-import { absentName, actorOf } from '#tests/season/users'
+import { absentName, actorOf, organizerName } from '#tests/season/users'
 import { newWord, plant } from '#tests/season/words'
 import { names, rsvpOf } from '#tests/season/world'
 
@@ -12,11 +12,12 @@ export const checkGuestIn = userStep(
   ['moderator'],
   { which: fc.nat(4) },
   async ({ world, user, event }, { which }) => {
-    const expected = world.people.filter((person) => rsvpOf(event, person)?.cameAt === null)
+    const meeting = meetingOf(world, event)
+    const expected = world.people.filter((person) => rsvpOf(event, person) && !meeting.checkedIn.has(person.name))
     const guest = expected[which % expected.length]
     if (!guest) return null
     const done = await checkIn(actorOf(user), event.id, { personId: guest.id, came: true })
-    if (done.ok) meetingOf(world, event).checkedIn.add(guest.name)
+    if (done.ok) recordCheckIn(meeting, guest.name, 'door')
     return done
   },
 )
@@ -28,11 +29,15 @@ const walkIn = (words: string, ...owners: (string | null)[]) =>
     { addressOf: fc.constantFrom(...owners) },
     async ({ world, user, event }, { addressOf }) => {
       const word = newWord(world, 'walk-in', user.name, event.id)
-      const email = world.users.find(({ name }) => name === addressOf)?.account?.email
-      const done = await addWalkIn(actorOf(user), event.id, { id: newId(), name: word.text, email })
+      const owner = world.users.find(({ name }) => name === addressOf)?.account
+      const done = await addWalkIn(actorOf(user), event.id, { id: newId(), name: word.text, email: owner?.email })
       if (!done.ok) return done
       plant(world, word)
-      meetingOf(world, event).walkIns++
+
+      // Only for an organizer does an address check in a guest who is listed under another name.
+      const meeting = meetingOf(world, event)
+      if (owner && (user.name === organizerName || !rsvpOf(event, owner))) recordCheckIn(meeting, owner.name, 'door')
+      else meeting.walkIns++
       return done
     },
   )

@@ -113,7 +113,7 @@ const undo = step('The first guest who canceled for EVENT undoes it', {}, async 
   return person ? undoCancelAsMember(person, event.id) : null
 })
 
-const changeAddress = step('PERSON changes their email address', {}, async ({ world, person }) => {
+export const changeAddress = step('PERSON changes their email address', {}, async ({ world, person }) => {
   if (!world.workerRuns || person.blocked) return null
   const email = person.email.replace('@', '.new@')
   const read = person.inbox.length
@@ -181,8 +181,13 @@ const changeParty = step('PERSON changes their party at EVENT', { plusOnes: fc.n
 )
 
 const switchSeat = step('PERSON switches between in person and online at EVENT', {}, async (scene) => {
-  const mode = rsvpOf(scene.event, scene.person)?.mode === 'online' ? 'in-person' : 'online'
-  return scene.event.separateSeats ? followLink(scene, { action: 'switch', wait: true, mode }) : null
+  const { world, event, person } = scene
+  const rsvp = rsvpOf(event, person)
+  const mode = rsvp?.mode === 'online' ? 'in-person' : 'online'
+  const done = event.separateSeats ? await followLink(scene, { action: 'switch', wait: true, mode }) : null
+  if (done?.ok && rsvp?.status === 'waitlisted')
+    world.switchedTo.set(rsvp.id, { place: mode === 'online' ? null : event.place, at: world.time })
+  return done
 })
 
 export const setRegular = step(

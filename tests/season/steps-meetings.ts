@@ -6,10 +6,10 @@ import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { toEditableEvent } from '#lib/events/view-editable-event'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
-import { isClosed, meetingOf } from '#tests/season/meetings'
+import { hasStarted, isClosed, isJoinOpen, meetingOf } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
 import { edit, filledIn } from '#tests/season/steps-organizer'
-import { addDays, labelOf, names, periodOf } from '#tests/season/world'
+import { addDays, labelOf, names, periodOf, type StoredEvent } from '#tests/season/world'
 import { day, valued } from '#tests/support/factories'
 
 // What the organizer does around a meeting.
@@ -28,6 +28,22 @@ export const moveAfterClose = userStep(
   { days: fc.constantFrom(1, 3) },
   async (scene, { days }) =>
     isClosed(scene.event) ? edit(scene, { date: addDays(scene.event.date, days) }, { emailInvited: true }) : null,
+)
+
+const isAboutToStart = (event: StoredEvent) => isJoinOpen(event) && !hasStarted(event)
+
+export const postpone = userStep('EVENT moves to the next day at the last minute', ['organizer'], {}, async (scene) =>
+  isAboutToStart(scene.event) ? edit(scene, { date: addDays(scene.event.date, 1) }, { emailInvited: true }) : null,
+)
+
+export const delay = userStep(
+  'EVENT is delayed by half an hour at the last minute',
+  ['organizer'],
+  {},
+  async (scene) =>
+    isAboutToStart(scene.event) && scene.event.startTime === '18:00'
+      ? edit(scene, { startTime: '18:30', endTime: '19:30' }, { emailInvited: true })
+      : null,
 )
 
 export const copy = userStep('EVENT is copied', ['organizer'], {}, async ({ world, event }) => {
@@ -53,7 +69,7 @@ export const lookAndSkip = userStep(
     if (!skipped.ok) return skipped
     valued(await restoreSeriesDate(world.organizer, world.seriesId, date))
     await look({ world, user, event })
-    await join({ world, user, event }, true)
+    await join({ world, user, event }, { watching: true })
     const again = await skip()
     if (!again.ok)
       throw new Breach('Twins: a look at a board changes nothing', `${labelOf(event)}: ${again.failure.message}`)

@@ -128,7 +128,13 @@ export const rateByLink = userStep(
       )
       if (!token) continue
       const done = await submitFeedback(token, { action: 'rate', value: 5 })
-      if (done.ok) meetingOf(world, event).rated.add(name)
+      if (!done.ok) return done
+      const { rated } = meetingOf(world, event)
+      if (!rated.has(name)) rated.set(name, undefined)
+
+      const word = newWord(world, 'comment', name, event.id)
+      valued(await submitFeedback(token, { action: 'comment', comment: word.text }))
+      plant(world, word)
       return done
     }
     return null

@@ -19,7 +19,6 @@ import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
-import { meetingOf } from '#tests/season/meetings'
 import { type Scene, step, weighted } from '#tests/season/step'
 import { signIn } from '#tests/season/users'
 import { showTopicsToOrganizer } from '#tests/season/words'
@@ -96,8 +95,6 @@ export async function edit({ world, event }: Pick<Scene, 'world' | 'event'>, cha
   const input = eventBody.parse(filledIn(toEditableEvent(event), change))
   const done = await editEvent(world.organizer, event.id, event.revision, input, choices)
   if (done.ok) world.editedByHand.set(event.id, [...(world.editedByHand.get(event.id) ?? []), ...Object.keys(change)])
-  // Whether those who came at the former time still count is left to the site.
-  if (done.ok) meetingOf(world, event).joined.clear()
   return done
 }
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
 import { workers } from '#lib/wire'
-import { hasStarted } from '#tests/season/meetings'
+import { hasStarted, isJoinOpen } from '#tests/season/meetings'
 import { advance, settle, step } from '#tests/season/step'
 import { isOver, type World } from '#tests/season/world'
 import { hour } from '#tests/support/factories'
@@ -39,6 +39,11 @@ const approach = (words: string, ...hours: number[]) =>
   })
 
 export const lastDay = approach('The next event comes near', 22.5, 22.5, 5.5, 1.5)
+
+export const joinOpens = step('The next published event starts in 14 minutes', {}, async ({ world }) => {
+  const event = world.events.find((one) => one.status === 'published' && !isOver(one))
+  return event && !isJoinOpen(event) ? ok(await waitUntil(world, event.startsAt.getTime() - 14 * 60_000)) : null
+})
 
 /** Late enough for anyone to take over as moderator. */
 export const meetingStarts = step('The next published event has started', {}, async ({ world }) => {

@@ -28,9 +28,20 @@ const boardTexts: WordKind[] = ['topic', 'note', 'takeaway']
 
 const table: Record<string, Row> = {
   'People see what is their own': {
-    kinds: ['name', 'address', ...boardTexts],
+    kinds: ['name', 'address', 'comment', ...boardTexts],
     allows: ({ owner, reader }) => owner === reader,
   },
+  'A browser sees what it wrote': { kinds: boardTexts, allows: ({ word, reader }) => word.typedIn === reader },
+  'A link shows whose it is': {
+    kinds: ['name', 'address'],
+    allows: ({ owner, reader }) => reader.link?.owner === owner,
+  },
+  'An RSVP’s link shows its topics that wait for approval, unless the Chatham House Rule applies': {
+    kinds: ['topic'],
+    allows: ({ word, owner, reader, meeting }) =>
+      word.held === true && reader.link?.owner === owner && !meeting.chathamHouse,
+  },
+  'Organizers read comments': { kinds: ['comment'], allows: ({ is }) => is.organizer },
   'Anyone sees the topics on a board': {
     kinds: ['topic'],
     allows: ({ word, hidden }) => !word.held && !hidden,
@@ -126,3 +137,10 @@ export function maySee(world: World, { user: reader, about }: Reading, word: Wor
 /** Whether a moderator has hidden this text on the event's board. */
 export const isHidden = (event: StoredEvent, text: string | undefined): boolean =>
   event.board?.texts.some((one) => one.text === text && one.hidden) ?? false
+
+/** Whether this is a text on a board whose author the other participants can't tell. */
+export function isUnattributed(world: World, word: Word): boolean {
+  const event = world.events.find(({ id }) => id === word.eventId)
+  if (!event || !boardTexts.includes(word.kind)) return false
+  return word.anonymous === true || meetingOf(world, event).chathamHouse || isHidden(event, word.text)
+}

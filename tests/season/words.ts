@@ -1,9 +1,10 @@
+import type { User } from '#tests/season/users'
 import type { World } from '#tests/season/world'
 
 // Every name and text of a season is a word of its own that ends in "quill", so a search of any result tells what is in it.
 
-/** A name of a user, an address, a name typed at the door, a text on a board, or a text typed in the notes. */
-export type WordKind = 'name' | 'address' | 'walk-in' | 'topic' | 'note' | 'takeaway' | 'notes'
+/** A name of a user, an address, a name typed at the door, a text on a board, a text in the notes, or feedback. */
+export type WordKind = 'name' | 'address' | 'walk-in' | 'topic' | 'note' | 'takeaway' | 'notes' | 'comment'
 
 export type Word = {
   kind: WordKind
@@ -13,6 +14,9 @@ export type Word = {
   /** Null for names and addresses, which belong to no event. */
   eventId: string | null
   typedAt: number
+  /** For a text on a board: the browser that sent it. */
+  typedIn?: User
+  anonymous?: boolean
   /** Its author took it back, or deleted it with their account. */
   removed?: true
   /** A topic that came with an RSVP, and is not on the board yet. */
@@ -32,6 +36,9 @@ export function plant(world: World, word: Word): void {
   world.words.push(word)
   world.history.push(`    ${word.by} types ${word.text}`)
 }
+
+/** Without a sign-in, a member's link owns only what was typed in that browser. */
+export const isOwn = (user: User, word: Word): boolean => (user.link ? word.typedIn === user : word.by === user.name)
 
 /** The words of a user: their name, and their address, also after it has changed. */
 export function wordsOfUser(name: string): Word[] {

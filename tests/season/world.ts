@@ -5,7 +5,7 @@ import type { Choices } from '#lib/events/changes/schema'
 import type { Mail } from '#tests/season/inbox'
 import type { Meeting } from '#tests/season/meetings'
 import type { Twin } from '#tests/season/oracles/twins'
-import type { User } from '#tests/season/users'
+import type { LinkUser, User } from '#tests/season/users'
 import type { Word } from '#tests/season/words'
 
 /** The members. Names are planted words. */
@@ -40,6 +40,7 @@ export type StoredEvent = Event & {
 type StoredBoard = {
   version: number
   stage: string
+  phase: string
   closedAt: Date | null
   deputyId: string | null
   participants: { id: string; personId: string | null; hidden: boolean }[]
@@ -61,6 +62,8 @@ export type World = {
   people: Person[]
   /** Everyone: the organizer, the members, guests and others. */
   users: User[]
+  /** The members' laptops, and the browsers in which a stranger has pressed a member's button. */
+  linkUsers: LinkUser[]
   /** Who typed what. */
   words: Word[]
   wordsMade: number
@@ -80,6 +83,8 @@ export type World = {
   changedQuietly: Map<string, number>
   /** By event and person: when they last had no claim to news as an invited person. */
   untold: Map<string, number>
+  /** By RSVP without a seat: the place that its guest switched to, or null for online. No email repeats that. */
+  switchedTo: Map<string, { place: string | null; at: number }>
   /** By event: the fields that were edited on it alone. */
   editedByHand: Map<string, string[]>
   /** By event: its questions when a guest first opened its form. */
@@ -103,7 +108,7 @@ export async function readEvents(): Promise<StoredEvent[]> {
              (SELECT count(*) FROM "WalkIn" WHERE "eventId" = e."id") AS "walkIns",
              (SELECT to_json(n) FROM (SELECT "status", "revision" FROM "Notes" WHERE "eventId" = e."id") n) AS notes,
              (SELECT to_json(b) FROM (
-               SELECT "version", "stage", "closedAt", "deputyId",
+               SELECT "version", "stage", "phase", "closedAt", "deputyId",
                       ARRAY(SELECT to_json(p) FROM (
                         SELECT "id", "personId", "hidden" FROM "Participant" WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
                       ARRAY(SELECT to_json(t) FROM (
@@ -130,10 +135,12 @@ export function noteChoices(world: World, earlier: StoredEvent[]): void {
 }
 
 /** An event is over at its end, or if its board was closed between its start and its end, and is still closed. */
-export function isOver({ startsAt, endsAt, board }: StoredEvent): boolean {
+export function overAt({ startsAt, endsAt, board }: StoredEvent): number {
   const closedAt = board?.stage === 'closed' ? board.closedAt : null
-  return endsAt.getTime() <= Date.now() || (closedAt !== null && closedAt >= startsAt && closedAt < endsAt)
+  return Number(closedAt && closedAt >= startsAt && closedAt < endsAt ? closedAt : endsAt)
 }
+
+export const isOver = (event: StoredEvent): boolean => overAt(event) <= Date.now()
 
 export const labelOf = (event: Event): string => `“${event.title}” (${event.date} ${event.startTime})`
 

@@ -10,7 +10,7 @@ import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { invitationTokens } from '#tests/season/inbox'
-import { isClosed, meetingOf } from '#tests/season/meetings'
+import { countHeads, isClosed, meetingOf } from '#tests/season/meetings'
 import { wordsIn } from '#tests/season/words'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
@@ -70,33 +70,20 @@ async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
       'Agreement: one number came',
       `${labelOf(event)} (page, overview, editor, notes): ${counts.join(', ')}`,
     )
-  const { active, joined, checkedIn, walkIns } = meetingOf(world, event)
-  const atDoor = event.rsvps.filter(({ cameAt }) => cameAt)
-  const plusOnes = atDoor.reduce((sum, rsvp) => sum + rsvp.plusOnes, 0)
-  const most = active.union(checkedIn).size + walkIns + plusOnes
-  // One person alone on a board is no count.
-  const onBoard = remaining(world, joined)
-  const least = Math.max(onBoard > 1 ? onBoard : 0, atDoor.length + plusOnes + event.walkIns)
-  const count = page?.came ?? 0
-  if (count > most)
-    yield new Breach('Agreement: no more came than were there', `${labelOf(event)}: ${count} of ${most}`)
-  if (count < least)
-    yield new Breach(
-      'Agreement: those who joined or were checked in came',
-      `${labelOf(event)}: ${page?.came}, not ${least}`,
-    )
+
+  const heads = countHeads(world, event)
+  if ((page?.came ?? null) !== heads)
+    yield new Breach('Agreement: those who were there came', `${labelOf(event)}: ${page?.came}, not ${heads}`)
 }
 
 /** How many of these users still have their data. */
-const remaining = (world: World, names: Set<string>) =>
+const remaining = (world: World, names: Map<string, unknown>) =>
   world.users.filter(({ name, deleted }) => names.has(name) && !deleted).length
 
 async function* ratings(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const { rated } = meetingOf(world, event)
   const count = (await getEventRatings(world.organizer, event.id))?.count ?? 0
-  // The site takes a guest who used a forwarded invitation for its owner.
-  const mistaken = world.users.filter(({ name, forwarded }) => rated.has(name) && rated.has(forwarded?.from ?? ''))
-  if (count > rated.size || count < remaining(world, rated) - mistaken.length)
+  if (count > rated.size || count < remaining(world, rated))
     yield new Breach(
       'Agreement: each person rates once',
       `${labelOf(event)} has ${count} ratings by ${rated.size} people`,

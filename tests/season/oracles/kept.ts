@@ -1,23 +1,23 @@
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
-import { isClosed, meetingOf } from '#tests/season/meetings'
+import { isClosed, meetingOf, tookPart } from '#tests/season/meetings'
 import { boardsIn, editor } from '#tests/season/readings'
 import { isHidden } from '#tests/season/who-may-see'
-import { type Word, wordsIn } from '#tests/season/words'
+import { isOwn, type Word, wordsIn } from '#tests/season/words'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
 
 /** What people wrote stays within reach until someone removes it. */
 export function* kept({ world, readings }: Evidence): Iterable<Breach> {
   for (const { user, event, page } of boardsIn(readings)) {
-    if (user.account?.blocked) continue
-    const { opened, joined, notesHidden } = meetingOf(world, event)
-    if (opened.has(user.name) && !page.me)
-      yield new Breach('Kept: people stay who they were on a board', `${user.name}, ${labelOf(event)}`)
+    if (user.account?.blocked || (user.link && !page.me)) continue
+    const meeting = meetingOf(world, event)
+    if (meeting.opened.has(user.name) && !page.me)
+      yield new Breach('Kept: people stay who they were on a board', `${user.label}, ${labelOf(event)}`)
     // Someone who wrote a note before or after the meeting can't read private notes.
-    const readsNotes = !notesHidden || joined.has(user.name)
-    const own = textsOf(world, event).filter(({ by, kind }) => by === user.name && (kind === 'topic' || readsNotes))
+    const readsNotes = !meeting.notesHidden || tookPart(meeting, user.name)
+    const own = textsOf(world, event).filter((word) => isOwn(user, word) && (word.kind === 'topic' || readsNotes))
     for (const text of missing(world, own, page))
-      yield new Breach('Kept: authors reach their words', `${user.name} misses ${text} on ${labelOf(event)}`)
+      yield new Breach('Kept: authors reach their words', `${user.label} misses ${text} on ${labelOf(event)}`)
   }
   for (const { user, source, event, value } of readings) {
     if (source !== editor || user.account !== world.organizer || event?.status !== 'published') continue

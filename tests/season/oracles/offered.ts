@@ -6,12 +6,14 @@ import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import type { Order } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
+import { claimOf } from '#tests/season/browser'
 import type { Evidence } from '#tests/season/check'
-import { isClosed, meetingOf } from '#tests/season/meetings'
+import { isClosed } from '#tests/season/meetings'
 import { boardsIn } from '#tests/season/readings'
-import { actorOf, claimOf, isAppointed, type User } from '#tests/season/users'
+import { standingOf } from '#tests/season/standing'
+import { isAppointed, type User } from '#tests/season/users'
 import { isHidden } from '#tests/season/who-may-see'
-import { isOver, labelOf, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
 import { day } from '#tests/support/factories'
 
 type Viewer = { world: World; user: User; event: StoredEvent; page: BoardPage }
@@ -48,12 +50,14 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
 const isLastAct = (acts: BoardPage['acts'], undoable: string | null, kind: string) =>
   acts.some((act) => act.id === undoable && act.kind === kind)
 
-/** Whether the viewer took part for certain, and the board ended the meeting less than so many ms ago. */
+/** Whether the viewer took part, and the board ended the meeting less than so many ms ago. */
 function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
-  const actor = actorOf(user)
-  const came =
-    meetingOf(world, event).joined.has(user.name) || (actor.kind === 'member' && rsvpOf(event, actor)?.cameAt)
-  return Boolean(came) && isClosed(event) && isOver(event) && Date.now() < Number(event.board?.closedAt) + ms - 60_000
+  return (
+    standingOf(world, event, user).tookPart &&
+    isClosed(event) &&
+    isOver(event) &&
+    Date.now() < Number(event.board?.closedAt) + ms - 60_000
+  )
 }
 
 /** What is offered succeeds. */
@@ -74,14 +78,14 @@ export async function* offered({ world, readings, actor, everything }: Evidence)
       if (!answer.ok)
         yield new Breach(
           `Offered: people can ${orders[at]?.what}`,
-          `${user.name}, ${labelOf(event)}: ${answer.failure.message}`,
+          `${user.label}, ${labelOf(event)}: ${answer.failure.message}`,
         )
   }
 }
 
 /** Opens the board and sends commands as the board's queue does, but rolls them back. */
 async function tryOut(user: User, event: StoredEvent, orders: Order[]): Promise<Result<unknown>[]> {
-  const claim = claimOf(user, event)
+  const claim = await claimOf(user, event)
   const join = { type: 'join', claim, id: newId(), name: user.name, watching: true, browser: null } as const
   const commands = orders.map(
     (order) => ({ type: 'command', claim, command: boardCommand.parse({ id: newId(), ...order }) }) as const,

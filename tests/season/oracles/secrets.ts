@@ -4,23 +4,23 @@ import { meetingOf } from '#tests/season/meetings'
 import type { Reading } from '#tests/season/readings'
 import { participantsOf } from '#tests/season/users'
 import { maySee } from '#tests/season/who-may-see'
-import { recordsIn, type Word, wordsIn } from '#tests/season/words'
+import { isOwn, recordsIn, type Word, wordsIn } from '#tests/season/words'
 import { labelOf, type World } from '#tests/season/world'
 
 /** A planted word reaches only the readers that the table allows, and under the Chatham House Rule without its author. */
-export function* secrets({ world, readings }: Evidence): Iterable<Breach> {
+export function* secrets({ world, readings }: Pick<Evidence, 'world' | 'readings'>): Iterable<Breach> {
   for (const reading of readings) {
     const words = [...new Set(wordsIn(world, reading.value))]
     for (const word of words)
       if (!maySee(world, reading, word))
         yield new Breach(`Secrets: each ${word.kind} reaches only those who may see it`, tell(reading, word.text))
-    const unsigned = words.filter((word) => word.by !== reading.user.name && isUnderRule(world, word))
+    const unsigned = words.filter((word) => !isOwn(reading.user, word) && isUnderRule(world, word))
     if (unsigned.length > 0) yield* authors(world, reading, unsigned)
   }
 }
 
 const tell = ({ user, source, event }: Reading, what: string) =>
-  `${user.name} reads ${what} in ${source}${event ? ` of ${labelOf(event)}` : ''}`
+  `${user.label} reads ${what} in ${source}${event ? ` of ${labelOf(event)}` : ''}`
 
 /** What editors have saved stays as they wrote it. */
 function isUnderRule(world: World, { kind, text, eventId }: Word): boolean {

@@ -46,7 +46,7 @@ export function recordViews({ world, readings }: Evidence): void {
     [...twin.authors].some((one) => one.deleted)
   if (twin.ended || twin.authors.size === 0) return
   const note = (user: User, what: string, event: StoredEvent | undefined, saw: unknown[]) => {
-    const key = `${new Date(time).toISOString().slice(0, 16)}Z ${user.name}, ${what}${event ? ` of ${event.date}` : ''}`
+    const key = `${new Date(time).toISOString().slice(0, 16)}Z ${user.label}, ${what}${event ? ` of ${event.date}` : ''}`
     if (!twin.authors.has(user)) twin.views.set(key, { time, saw: saw.join(' ') })
   }
   const textsIn = (value: unknown) => wordsIn(world, value).map(({ text }) => text)
@@ -55,6 +55,7 @@ export function recordViews({ world, readings }: Evidence): void {
   for (const { user, event, page } of boardsIn(readings)) {
     note(user, 'the order of people on the board', event, textsIn(page.people))
     note(user, 'the number of people on the board', event, [page.counts.people])
+    if (user.link) note(user, 'their number of topics', event, [page.me?.topics.length, page.me?.topicsLeft])
   }
 }
 

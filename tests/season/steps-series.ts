@@ -1,0 +1,69 @@
+import { POST as futureEventsRoute } from '#app/api/future-events/[token]/route'
+import { POST as undoRoute } from '#app/api/undo-series/[token]/route'
+import { visitor } from '#lib/auth/actor'
+import { getFutureEventsOptions } from '#lib/events/future-events'
+import { ok } from '#lib/result'
+import { Breach } from '#tests/season/breach'
+import { post } from '#tests/season/browser'
+import { settle, type UserScene, userStep } from '#tests/season/step'
+import { lastToken } from '#tests/season/steps-guests'
+import { hasActiveRsvp, laptopOf } from '#tests/season/users'
+import type { Person, StoredEvent } from '#tests/season/world'
+import { valued } from '#tests/support/factories'
+
+/** Presses “Save me a seat every time” for the first guest whose link offers it. Returns the token of their Undo. */
+async function bookByLink({ world, user, event }: UserScene): Promise<{ person: Person; undo: string } | null> {
+  if (!world.workerRuns) return null
+
+  for (const person of world.people) {
+    const options = await getFutureEventsOptions(visitor, event.id, person.email)
+    const token = options.find(({ choice }) => choice === 'series')?.token
+    if (!token) continue
+
+    const read = person.inbox.length
+    if (!(await post(user, futureEventsRoute, { token }, { choice: 'series' })).ok) return null
+    await settle(world)
+
+    const undo = lastToken(person.inbox.slice(read), 'undo-series')
+    if (!undo) throw new Breach('Links: booking a series sends an email with Undo', person.name)
+    return { person, undo }
+  }
+  return null
+}
+
+const seatsOf = (events: StoredEvent[], person: Person) =>
+  events
+    .filter((event) => hasActiveRsvp(event, person))
+    .map(({ date }) => date)
+    .join(', ')
+
+export const book = userStep(
+  'PERSON books the series with a guest’s link to EVENT',
+  ['stranger'],
+  {},
+  async (scene) => (await bookByLink(scene)) && ok(null),
+)
+
+export const bookAndUndo = userStep(
+  'PERSON books the series with a guest’s link to EVENT, and the guest undoes it',
+  ['stranger'],
+  {},
+  async (scene) => {
+    const { world } = scene
+    const earlier = world.events
+    const booked = await bookByLink(scene)
+    if (!booked) return null
+
+    const { person, undo } = booked
+    valued(await post(laptopOf(world, person), undoRoute, { token: undo }))
+    await settle(world)
+
+    const [before, after] = [seatsOf(earlier, person), seatsOf(world.events, person)]
+    if (before !== after)
+      throw new Breach(
+        'Links: Undo gives back exactly the booked seats',
+        `${person.name} had ${before}, and has ${after}`,
+      )
+    return ok(null)
+  },
+)
