@@ -108,7 +108,7 @@ export class CommandBatch {
       case 'join':
         return who?.seat ? this.#joinWithSeat(request, { ...who, seat: who.seat }) : this.#join(request, who)
       case 'claim':
-        if (who && !who.seat && this.#status !== 'cancelled') this.#claimGuest(who, request.claim)
+        if (who && !who.seat) this.#claimGuest(who, request.claim)
         return ok(this.#answer(who && (this.#participant(who)?.id ?? null)))
       case 'due':
         return this.#decideDueCommand(request.command)

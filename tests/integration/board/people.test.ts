@@ -97,6 +97,16 @@ it('merges a guest who signs in with the member, with their votes and id', async
   expect(codeOf(await run(guest, boardId, { type: 'unvote', topicId }))).toBe('not-joined')
 })
 
+it('keeps the topics of a guest who signs in after the event was canceled', async () => {
+  const boardId = await aBoard()
+  const guest = await aGuest(boardId)
+  const topicId = await aTopic(guest, boardId)
+  await db().event.update({ where: { id: boardId }, data: { status: 'cancelled' } })
+
+  const { claim } = await aMember('Bo B.')
+  expect(await meOf({ ...claim, guest: guest.guest }, boardId)).toMatchObject({ guest: false, topics: [topicId] })
+})
+
 it('gives one person one ballot, in two tabs and with votes on their way', async () => {
   const boardId = await aBoard()
   const { claim } = await aMember('Bo B.')
