@@ -20,6 +20,11 @@ export const test = base.extend({
   ],
 })
 
+/** Skips the running test unless this machine has `what`. The run names that at its end. */
+export function needs(what: string, present: unknown): asserts present {
+  test.skip(!present, `needs ${what}`)
+}
+
 function waitInNewPages(context: BrowserContext): BrowserContext {
   const newPage = context.newPage.bind(context)
   context.newPage = async () => {

@@ -46,10 +46,10 @@ export class OwnSite {
 
   /**
    * Starts it with the same port and data, and waits until it responds.
-   * @param more - variables for this run only
+   * @param more - variables for this run only; undefined removes one
    * @param clone - the folder with the code to run
    */
-  async start(more: Record<string, string> = {}, clone = '.'): Promise<void> {
+  async start(more: Record<string, string | undefined> = {}, clone = '.'): Promise<void> {
     const env = { ...process.env, LOG_LEVEL: 'error', BACKUPS: 'off', ...this.#env, ...more }
     const child = spawn(process.execPath, ['lib/cli/start.ts'], {
       cwd: clone,

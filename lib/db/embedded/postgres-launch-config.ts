@@ -121,7 +121,7 @@ export function spawnPostgresProgram(
 function minimalPostgresEnv(): NodeJS.ProcessEnv {
   const clock = Object.entries(process.env).filter(([name]) => /^(?:LD_PRELOAD|FAKETIME(?!_SHARED).*)$/.test(name))
   return {
-    ...(process.env.FAKETIME ? Object.fromEntries(clock) : {}),
+    ...(process.env.FAKETIME || process.env.FAKETIME_TIMESTAMP_FILE ? Object.fromEntries(clock) : {}),
     NODE_ENV: process.env.NODE_ENV ?? 'production',
     PATH: process.env.PATH,
     // On Windows, initdb and pg_ctl start the server through this shell.

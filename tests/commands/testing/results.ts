@@ -17,7 +17,12 @@ type VitestFile = {
     meta?: { skipped?: string }
   }[]
 }
-type Run = { duration: number; status?: string; errors?: { message?: string }[] }
+type Run = {
+  annotations?: { description?: string }[]
+  duration: number
+  status?: string
+  errors?: { message?: string }[]
+}
 type Suite = { specs?: { title: string; file: string; ok: boolean; tests: { results: Run[] }[] }[]; suites?: Suite[] }
 
 /** The reason shown for a test that was skipped without `needs`. */
@@ -48,7 +53,9 @@ function ofSuite({ specs = [], suites = [] }: Suite): Result[] {
       name: `tests/e2e/${file}: ${title}`,
       ms: runs.reduce((sum, { duration }) => sum + duration, 0),
       error: ok ? undefined : (runs.flatMap(({ errors = [] }) => errors)[0]?.message ?? ''),
-      skipped: runs.every(({ status }) => status === 'skipped') ? notReached : undefined,
+      skipped: runs.every(({ status }) => status === 'skipped')
+        ? (runs[0]?.annotations?.[0]?.description ?? notReached)
+        : undefined,
     }
   })
   return [...own, ...suites.flatMap(ofSuite)]

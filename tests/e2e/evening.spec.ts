@@ -1,0 +1,424 @@
+import { expect, type Page } from '@playwright/test'
+import { findLibfaketime } from '#tests/commands/testing/clock'
+import { needs, test } from '#tests/support/browser'
+import { Clock } from '#tests/support/evening/clock'
+import { linkLabeled, pressInMail } from '#tests/support/evening/mailbox'
+import { aPerson, button, enterCall, expectToRead, type Person, press, propose } from '#tests/support/evening/people'
+import { type Kind, Tally } from '#tests/support/evening/tally'
+import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/guest'
+import { OwnSite } from '#tests/support/own-site'
+import { unfold } from '#tests/support/site'
+
+// Guests know only the site's address. From there they follow emails and visible buttons, and never reload a page.
+
+/** Always ahead, or browsers would drop cookies as expired. */
+const year = new Date().getFullYear() + 2
+const tonight = (time: string) => new Date(`${secondThursdayOf('02')}T${time}Z`)
+const daysBefore = (days: number) => new Date(+tonight('18:10') - days * 86_400_000)
+
+const [retries, queues, pagers] = ['Retry budgets', 'Bounded queues', 'Quiet pagers']
+const note = 'Add jitter to every retry.'
+const takeaway = 'Listening was worth it.'
+const seatSaved = /seat is saved.*#2/
+const lastReminder = /Starting soon.*#2/
+const aboutTopics = /^(Vote on topics|Propose a topic|See the topics)/
+const toCall = /^Join/
+
+const tally = new Tally()
+let site: OwnSite
+let clock: Clock
+let callUrl: string
+/** The organizer. */
+let olga: Person
+/** Is new, and finds the event on the home page. */
+let nina: Person
+/** Is invited, and pastes his link to Cole. */
+let ivan: Person
+/** Is a regular since January. */
+let rita: Person
+/** Only listens, and leaves early. */
+let lisa: Person
+/** Comes late, without a seat. */
+let theo: Person
+/** Ivan's colleague, of whom the site knows nothing. */
+let cole: Person
+
+test.use({ timezoneId: 'UTC', locale: 'en-US' })
+
+test.beforeEach(async ({ browser }) => {
+  const libfaketime = await findLibfaketime()
+  needs('the package faketime', libfaketime)
+
+  site = await OwnSite.prepare('evening')
+  callUrl = `${site.url}/robots.txt`
+  clock = new Clock(site, libfaketime)
+  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
+
+  const called = (name: string) => aPerson(name, browser, site.url, clock)
+  olga = await called('Olga')
+  nina = await called('Nina')
+  ivan = await called('Ivan')
+  rita = await called('Rita')
+  lisa = await called('Lisa')
+  theo = await called('Theo')
+  cole = await called('Cole')
+})
+
+test.afterEach(async ({ browser }) => {
+  await Promise.all(browser.contexts().map((context) => context.close()))
+  await site?.remove()
+  clock?.remove()
+})
+
+test('an online evening of a new community has every number right, on phones and laptops', async () => {
+  test.setTimeout(900_000)
+  await test.step('Olga starts a community that meets every month', startCommunity)
+  await test.step('in January, Rita becomes a regular, and Ivan and Lisa subscribe', findCommunity)
+  await test.step('the invitation goes out, and guests save seats on their phones', saveSeats)
+  await test.step('they propose and vote on their phones', voteAhead)
+  await test.step('the day before, everyone is reminded', readReminders)
+  await test.step('before the start, they press Join on their laptops', arrive)
+  await test.step('Ivan pastes his link to Cole', bringColleague)
+  await test.step('each person has one ballot', finishVoting)
+  await test.step('Theo comes late, and is led to the call', comeLate)
+  await test.step('everyone reads the notes of the first topic', discuss)
+  await test.step('Lisa leaves, and the thumb vote doesn’t wait for her', voteWithThumbs)
+  await test.step('Olga closes the board', closeBoard)
+  await test.step('Olga publishes the notes', publishNotes)
+  await test.step('each guest is thanked, and rates once', readThanks)
+})
+
+async function startCommunity() {
+  const { laptop } = olga
+  await laptop.goto('/')
+  await press(laptop, 'Start your own community')
+  await laptop.getByLabel('Community name').fill('Systems Club')
+  await laptop.getByLabel('Your name').fill(olga.name)
+  await laptop.getByRole('main').getByLabel('Your email').fill(olga.email)
+  await press(laptop, 'Start my community')
+
+  await press(laptop, 'Create your first event')
+  await laptop.getByLabel('Title').fill('Coffee #1')
+  await laptop.getByLabel('Date').fill(secondThursdayOf('01'))
+  await laptop.getByLabel('Start', { exact: true }).fill('18:00')
+  await laptop.getByLabel('End', { exact: true }).fill('19:00')
+  await laptop.getByLabel('Format').selectOption('Online')
+  await laptop.getByLabel('Link to join').fill(callUrl)
+  await unfold(laptop, 'Repeat')
+  await laptop.getByLabel('Repeats').selectOption('Every month')
+  await press(laptop, 'Preview dates')
+  await press(laptop, 'Create series')
+  await expectToRead(laptop, 'Series created.')
+}
+
+async function findCommunity() {
+  await rita.phone.goto('/')
+  await press(rita.phone, /^Save (a|my) seat/)
+  await askForSeat(rita, rita.phone)
+  await confirmOnPhone(rita)
+  await press(rita.phone, 'Save me a seat every time')
+  await expect(button(rita.phone, 'Save me a seat every time')).toBeHidden()
+  tally.regulars.add(rita)
+  tally.seats.add(rita)
+
+  for (const guest of [ivan, lisa]) {
+    const { phone, email, mail } = guest
+    await phone.goto('/')
+    await phone.getByRole('contentinfo').getByRole('textbox').fill(email)
+    await press(phone, 'Invite me')
+    await expect(phone).toHaveURL(/subscribe/)
+    await pressInMail(phone, await mail(/Confirm your subscription/), /confirm/i)
+    await press(phone, /^Confirm/)
+    await expectToRead(phone, 'You’re on the list.')
+    tally.subscribers.add(guest)
+  }
+}
+
+async function saveSeats() {
+  await clock.startDay(daysBefore(16))
+  tally.expectInMail(olga, await olga.mail(/about to invite.*#2/), 'subscribers')
+  await clock.startDay(daysBefore(14))
+
+  for (const guest of tally.subscribers) tally.expectInMail(guest, await guest.mail(/invited.*#2/))
+  for (const guest of tally.subscribers) {
+    await pressInMail(guest.phone, await guest.mail(/invited.*#2/), /^Save my seat/)
+    await guest.phone.getByLabel('Your name').fill(guest.name)
+    await press(guest.phone, guestWords.saveSeat)
+    await expectSeatSaved(guest.phone)
+    tally.seats.add(guest)
+    await tally.expectOnPage(guest, guest.phone, 'going')
+  }
+
+  // Nina looks at the board first, which must lead her to a seat.
+  await nina.phone.goto('/')
+  await tally.expectOnPage(nina, nina.phone, 'going')
+  await press(nina.phone, aboutTopics)
+  await expect(nina.phone).toHaveURL(/\/board$/)
+  await expectToRead(nina.phone, `Thursday, February ${tonight('18:00').getUTCDate()}`)
+  await press(nina.phone, 'Save a seat')
+  await askForSeat(nina, nina.phone)
+  await confirmOnPhone(nina)
+  tally.seats.add(nina)
+  await tally.expectOnPage(nina, nina.phone)
+}
+
+async function voteAhead() {
+  await press(nina.phone, aboutTopics)
+  await propose(nina.phone, retries)
+  await propose(nina.phone, queues)
+  tally.here.add(nina)
+  await vote(nina, nina.phone, retries)
+
+  // Ivan isn't signed in, and his first vote is all that it takes.
+  await pressInMail(ivan.phone, await ivan.mail(seatSaved), aboutTopics)
+  await expect(button(ivan.phone, 'Join as Ivan')).toBeVisible()
+  tally.here.add(ivan)
+  await vote(ivan, ivan.phone, retries)
+  await vote(ivan, ivan.phone, queues)
+
+  await pressInMail(rita.phone, await rita.mail(seatSaved), aboutTopics)
+  await propose(rita.phone, pagers)
+  tally.here.add(rita)
+  await vote(rita, rita.phone, retries)
+  await vote(rita, rita.phone, pagers)
+
+  for (const { phone } of tally.here) await tally.expectVotesOnPage(phone)
+  await olga.laptop.goto('/')
+  await tally.expectOnPage(olga, olga.laptop, 'going')
+  await tally.expectVotesOnPage(olga.laptop)
+}
+
+async function readReminders() {
+  await clock.startDay(daysBefore(1))
+  tally.expectInMail(olga, await olga.mail(/Coming up.*#2/), 'going')
+  for (const guest of tally.seats) tally.expectInMail(guest, await guest.mail(/Coming up.*#2/))
+}
+
+async function arrive() {
+  await clock.startDay(tonight('17:05'))
+  for (const guest of tally.seats) tally.expectInMail(guest, await guest.mail(lastReminder))
+
+  // Olga and Lisa are too early, and leave their pages open.
+  await olga.laptop.goto('/')
+  await expectToRead(olga.laptop, 'Next event')
+  await pressInMail(lisa.laptop, await lisa.mail(lastReminder), toCall)
+  await expectToRead(lisa.laptop, 'The meeting isn’t open yet.')
+  await clock.skipTo(tonight('17:50'))
+
+  await expectToRead(olga.laptop, 'Live now')
+  for (const guest of [nina, ivan, rita]) await pressInMail(guest.laptop, await guest.mail(lastReminder), toCall)
+  for (const person of [olga, ...tally.seats]) {
+    await enterCall(person.laptop, guestWords.join, callUrl)
+    tally.arrive(person)
+    await tally.expectOnPage(person, person.laptop, 'here', 'votesLeft')
+  }
+}
+
+async function bringColleague() {
+  await cole.laptop.goto(linkLabeled(await ivan.mail(lastReminder), toCall))
+  await expectToRead(cole.laptop, ivan.name)
+  await enterCall(cole.laptop, 'I’m someone else', callUrl)
+  await expect(cole.laptop.getByLabel('Your name')).toHaveValue('')
+  await cole.laptop.getByLabel('Your name').fill(cole.name)
+  await press(cole.laptop, guestWords.join)
+  tally.arrive(cole)
+  await expectOnOpenBoards('here', 'votesLeft')
+}
+
+async function finishVoting() {
+  await clock.skipTo(tonight('18:01'))
+  await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
+
+  for (const { laptop } of [nina, ivan, rita])
+    await expect(button(laptop, `Take back your vote for ${retries}`)).toBeVisible()
+  await vote(ivan, ivan.laptop, pagers)
+  await vote(nina, nina.laptop, queues)
+  await vote(cole, cole.laptop, retries)
+  await expectOnOpenBoards('votesLeft')
+  await tally.expectOnPage(olga, olga.laptop, 'doneVoting')
+
+  await press(olga.laptop, 'Start the discussion')
+  for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
+}
+
+async function comeLate() {
+  await clock.skipTo(tonight('18:10'))
+  await theo.laptop.goto('/')
+  await tally.expectOnPage(theo, theo.laptop, 'going')
+  await press(theo.laptop, 'Get the link to the call')
+  await askForSeat(theo, theo.laptop)
+  await confirmOnPhone(theo)
+  tally.seats.add(theo)
+
+  await enterCall(theo.phone, guestWords.join, callUrl)
+  await pressInMail(theo.laptop, await theo.mail(seatSaved), toCall)
+  await enterCall(theo.laptop, guestWords.join, callUrl)
+  tally.arrive(theo)
+  await expectOnOpenBoards('here')
+}
+
+async function discuss() {
+  await clock.stopAt(tonight('18:20'))
+  await press(olga.laptop, /^Start \(/)
+  await addNoteThatAllRead(rita, note)
+}
+
+async function voteWithThumbs() {
+  await lisa.laptop.goto('about:blank')
+  tally.here.delete(lisa)
+  await clock.skipTo(tonight('18:21'))
+  await expectOnOpenBoards('here')
+
+  // After a skip, pages reconnect, and the site sets its timer again only when the board changes. A note covers both.
+  await clock.stopAt(tonight('18:24:59'))
+  await addNoteThatAllRead(nina, 'Give each client a budget.')
+  await clock.stopAt(tonight('18:25'))
+  await expectOnOpenBoards('thumbs')
+
+  const [up, down] = ['Thumb up: more time', 'Thumb down: move on']
+  // Ivan changes his mind on his other device.
+  await showThumb(ivan, ivan.phone, down)
+  await expect(button(ivan.laptop, down)).toHaveAttribute('aria-pressed', 'true')
+  for (const person of [ivan, nina, rita, olga]) await showThumb(person, person.laptop, up)
+  await showThumb(theo, theo.phone, down)
+  await showThumb(cole, cole.laptop, down)
+
+  // Most of the vote's 20 seconds are left.
+  await clock.stopAt(tonight('18:25:03'))
+  for (const thumb of [up, down]) {
+    const count = [...tally.thumbs.values()].filter((shown) => shown === thumb).length
+    for (const { device } of openBoards()) await expect(button(device, `${thumb}: ${count}`)).toBeVisible()
+  }
+  await expectOnOpenBoards('thumbs')
+}
+
+async function closeBoard() {
+  await clock.skipTo(tonight('18:25:30'))
+  await expectToRead(olga.laptop, / extension/)
+  await press(olga.laptop, 'Next topic')
+  await press(olga.laptop, 'Close…')
+  await untilSaved(olga.laptop, () => press(olga.laptop, 'Close board'))
+  tally.isOver = true
+
+  // Lisa has pressed nothing but Join, and still has a place in the closing round.
+  await lisa.laptop.goBack()
+  tally.here.add(lisa)
+  await expectOnOpenBoards('came')
+  await lisa.laptop.getByLabel('What’s your takeaway?').fill(takeaway)
+  await press(lisa.laptop, 'Add takeaway')
+  for (const { device } of openBoards()) {
+    await expectToRead(device, takeaway)
+    await expect(device.getByText('hasn’t started yet')).toBeHidden()
+  }
+
+  await rate(nina, nina.phone, 3)
+  await rate(nina, nina.laptop, 5)
+  await rate(ivan, ivan.laptop, 2)
+  await rate(cole, cole.laptop, 3)
+}
+
+async function publishNotes() {
+  const { laptop } = olga
+  tally.expectInMail(olga, await olga.mail(/^Draft of the notes/))
+  await press(laptop, 'Edit notes')
+  await expectToRead(laptop, `email the notes to the ${tally.seats.size} guests`)
+  await expect(laptop.getByLabel('People who came')).toHaveAccessibleDescription(
+    new RegExp(`count: ${tally.came.size}\\.`),
+  )
+  await press(laptop, 'Save and publish')
+  await expectToRead(laptop, 'Published. Everyone can read them now.')
+
+  await cole.phone.goto('/')
+  await tally.expectOnPage(cole, cole.phone, 'came', 'going')
+  await press(cole.phone, /Coffee #2/)
+  await expectToRead(cole.phone, 'This event is over')
+  await tally.expectOnPage(cole, cole.phone, 'came')
+  await tally.expectVotesOnPage(cole.phone)
+
+  await press(cole.phone, 'Read the notes')
+  await expectToRead(cole.phone, note)
+  await tally.expectOnPage(cole, cole.phone, 'came')
+  await tally.expectVotesOnPage(cole.phone)
+}
+
+async function readThanks() {
+  for (const guest of tally.seats) {
+    const thanks = await guest.mail(/^Thanks for coming/)
+    tally.expectInMail(guest, thanks)
+    tally.expectVotesIn(thanks.text)
+  }
+
+  // Ivan has rated on his laptop already.
+  for (const guest of [ivan, lisa]) {
+    await pressInMail(guest.phone, await guest.mail(/^Thanks for coming/), /^Rate/)
+    await Promise.all([guest.phone.waitForResponse(/\/api\/feedback\//), press(guest.phone, '4 of 5')])
+    tally.ratings.set(guest, 4)
+  }
+  await press(olga.laptop, 'Back to the event')
+  await tally.expectOnPage(olga, olga.laptop, 'subscribers', 'seats', 'came', 'ratings', 'averageRating')
+
+  await press(olga.laptop, 'Guests')
+  await expect(olga.laptop.getByRole('row').filter({ hasText: 'Came online' })).toHaveCount(tally.seats.size)
+  await tally.expectOnPage(olga, olga.laptop, 'seats')
+}
+
+async function askForSeat({ name, email }: Person, device: Page) {
+  const form = device.locator('#rsvp')
+  await form.getByLabel('Your name').fill(name)
+  await form.getByLabel('Email', { exact: true }).fill(email)
+  await press(form, guestWords.saveSeat)
+  await expectToRead(device, 'Check your email')
+}
+
+async function confirmOnPhone({ phone, mail }: Person) {
+  await pressInMail(phone, await mail(/Confirm your RSVP/), /confirm/i)
+  await confirmSeat(phone)
+  await expectSeatSaved(phone)
+}
+
+async function vote(person: Person, device: Page, topic: string) {
+  await untilSaved(device, () => press(device, `Vote for ${topic}`))
+  tally.vote(person, topic)
+  await tally.expectOnPage(person, device, 'votesLeft')
+}
+
+async function addNoteThatAllRead({ laptop }: Person, text: string) {
+  await laptop.getByLabel(`Add a note to ${retries}`).fill(text)
+  await press(laptop, 'Add')
+  for (const { device } of openBoards()) await expectToRead(device, text)
+}
+
+async function showThumb(person: Person, device: Page, thumb: string) {
+  await untilSaved(device, () => press(device, thumb))
+  tally.thumbs.set(person, thumb)
+  await tally.expectOnPage(olga, olga.laptop, 'thumbs')
+}
+
+async function rate(person: Person, device: Page, rating: number) {
+  await untilSaved(device, () => device.getByRole('radio', { name: `${rating} of 5` }).check())
+  tally.ratings.set(person, rating)
+  await tally.expectOnPage(olga, olga.laptop, 'ratings')
+}
+
+/** The board shows a command before the server has it, and no other screen shows a secret vote. */
+async function untilSaved(device: Page, act: () => Promise<void>) {
+  const [answer] = await Promise.all([device.waitForResponse(/\/commands$/), act()])
+  expect(answer.status()).toBe(200)
+}
+
+function openBoards() {
+  const devices = [...tally.here].flatMap((person) =>
+    [person.phone, person.laptop].map((device) => ({ person, device })),
+  )
+  return devices.filter(({ device }) => device.url().endsWith('/board'))
+}
+
+async function expectOnOpenBoards(...kinds: Kind[]) {
+  for (const { person, device } of openBoards()) await tally.expectOnPage(person, device, ...kinds)
+}
+
+function secondThursdayOf(month: string): string {
+  const day = new Date(`${year}-${month}-08`)
+  while (day.getUTCDay() !== 4) day.setUTCDate(day.getUTCDate() + 1)
+  return day.toISOString().slice(0, 10)
+}
