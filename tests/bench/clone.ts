@@ -13,9 +13,9 @@ export function freshClone({ stops }: Bench): Promise<string> {
   return stops.open(copyFiles, remove, 60_000)
 }
 
-/** The earlier release that figures are compared with: the last one, unless BENCH_RELEASE=0.3.0. */
+/** The earlier release that figures are compared with: the last one, unless BENCH_RELEASE=0.4.0. */
 export const release =
-  process.env.BENCH_RELEASE === '0.3.0' ? { name: '0.3.0', commit: 'dffa8319' } : { name: '0.4.0', commit: '87e85e0c' }
+  process.env.BENCH_RELEASE === '0.4.0' ? { name: '0.4.0', commit: '87e85e0c' } : { name: '0.5.0', commit: '9ff136bd' }
 
 /**
  * A folder with that release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if

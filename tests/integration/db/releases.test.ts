@@ -58,7 +58,7 @@ function rowCounts(release: string): [table: string, rows: number][] {
   })
 }
 
-it.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])('opens a backup of %s with all rows', async (release) => {
+it.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'])('opens a backup of %s with all rows', async (release) => {
   const { url } = await open(release)
   // A restore ends sessions, and forgets the other machine's backups and problems.
   const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
@@ -311,4 +311,39 @@ it('counts and lists the people who took part on the boards of 0.4.0', async () 
   const { people, lines } = valued(await getBoard({ sessionId: null, guest: yan.id }, yan.boardId))
   expect(people.map(({ name }) => name)).toEqual(['Inês Carvalho', 'Max', 'Yan'])
   expect(lines).toHaveLength(1)
+})
+
+it.each([
+  ['backup', () => open('0.5.0')],
+  ['export', () => importExport('0.5.0')],
+])('keeps the language, sponsors, held invitation, votes and count in the %s of 0.5.0', async (_, load) => {
+  const { organizer } = await load()
+  await expectRecordsOf('0.5.0', 24, organizer)
+
+  expect(await db().site.findFirst()).toMatchObject({ language: 'en-GB' })
+  expect(await db().event.findMany({ where: { title: 'Garden table' }, orderBy: { date: 'asc' } })).toMatchObject(
+    [false, true].map((inviteHeld) => ({ inviteHeld, with: [{ name: 'Town Library' }] })),
+  )
+
+  const { id, slug } = await eventCalled('Phone and laptop')
+  expect(await getEvent(visitor, slug)).toMatchObject({ came: 3, with: [{ name: 'Acme' }] })
+  const board = valued(await getBoard(stranger, id))
+  expect(board).toMatchObject({ lines: [], people: [], topics: [{ votes: 0 }, { title: 'Retry budgets', votes: 2 }] })
+  expect(JSON.stringify(board)).not.toMatch(/Dana|authorId|Add jitter/)
+})
+
+it('keeps the table names and real thumbs of 0.5.0', async () => {
+  await open('0.5.0')
+  expect(await db().board.findMany({ where: { realThumbs: true } })).toMatchObject([{ tableNames: ['', 'Terrace'] }])
+})
+
+it('does not merge a guest who is on a board of 0.5.0 twice', async () => {
+  await open('0.5.0')
+  const { personId, participantId } = await db().rsvp.findFirstOrThrow({
+    where: { person: { email: 'dana@example.org' } },
+  })
+  expect(await db().participant.findMany({ where: { name: 'Dana' }, orderBy: { joinedAt: 'asc' } })).toMatchObject([
+    { personId },
+    { id: participantId, personId: null },
+  ])
 })
