@@ -6,6 +6,7 @@ import { getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { rsvpLinkExpiry, rsvpTokenScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
+import { changeAddress } from '#tests/support/change-address'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
 import {
@@ -186,12 +187,12 @@ it('accepts the link until a day after the event', async () => {
   expect(rsvpLinkExpiry(event.endsAt).getTime() - event.endsAt.getTime()).toBe(day)
 })
 
-it('revokes all links of an RSVP by its generation, also of merged requests', async () => {
-  const event = await anEvent()
+it('revokes all links of an RSVP with a change of address, also of merged requests', async () => {
+  const [event, ana] = [await anEvent(), await aMember('Ana')]
   const [first, second] = [await aRequest(event, 'ana@example.org'), await aRequest(event, 'ana@example.org')]
   valued(await confirm(first.link))
   valued(await confirm(second.link))
-  await db().rsvp.updateMany({ data: { generation: 1 } })
+  await changeAddress(ana, 'ana@new.example.org')
   for (const { link } of [first, second])
     for (const act of [
       getRsvpLinkPageData(visitor, link),
@@ -200,7 +201,8 @@ it('revokes all links of an RSVP by its generation, also of merged requests', as
       confirm(link),
     ])
       expect(codeOf(await act)).toBe('bad-link')
-  valued(await cancelRsvpByLink(linkOf(event, first.request.id, 'ana@example.org', 1)))
+  expect(codeOf(await cancelRsvpByLink(linkOf(event, first.request.id, 'ana@new.example.org', 0)))).toBe('bad-link')
+  valued(await cancelRsvpByLink(linkOf(event, first.request.id, 'ana@new.example.org', 1)))
 })
 
 it('refuses links for another event, address or purpose', async () => {
