@@ -37,10 +37,12 @@ export function TimerAlertsButton(): ReactNode {
 export function GuestNameButton({ named = false }: { named?: boolean }): ReactNode {
   const name = useBoard(({ me }) => ((me?.guest || me?.hasBoardName) && !me.removed ? me.name : null))
   const openDialog = useDialog()
+  // “Not Ana?” would invite whoever has Ana's link to rename her.
+  const hasSeat = useBoard(({ viewer }) => Boolean(viewer.seat))
   if (name === null) return null
   return (
     <Button size="small" variant="quiet" className="needs-script" onClick={() => openDialog({ kind: 'name' })}>
-      {named ? (
+      {named && !hasSeat ? (
         <span className="wrap-anywhere">{tRich('Not {name}? Change name', { name: <bdi>{name}</bdi> })}</span>
       ) : (
         t('Change name')

@@ -8,7 +8,7 @@ import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
-import { someoneElseSuffix } from '#components/events/remembered-call-link.ts'
+import { rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
 import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -111,10 +111,22 @@ function JoinCallButton({ url }: { url: string }): ReactNode {
       <span className="wide-word">{t('Join online')}</span>
     </>
   )
+  const { boardId, store, takePart, join } = useBoardLive()
+
+  /** Like Join on the link's own page, this press counts as taking part on the board. */
+  function joinBoardToo(): void {
+    const { me, viewer, underway } = store.get()
+    if (!underway) return
+
+    rememberCallLink(boardId, url)
+    if (me) void takePart(me.name)
+    else if (viewer.seat) void join(viewer.seat.name)
+  }
+
   const personalLinks = paths.join('')
   const token = url.slice(personalLinks.length).replace(someoneElseSuffix, '')
   return url.startsWith(personalLinks) ? (
-    <form method="post" action={paths.api.join(token)} target="_blank" rel="noopener">
+    <form method="post" action={paths.api.join(token)} target="_blank" rel="noopener" onSubmit={joinBoardToo}>
       {url.endsWith(someoneElseSuffix) ? <input type="hidden" name="someoneElse" value="true" /> : null}
       <button type="submit" className="people-button touch">
         {label}

@@ -52,8 +52,9 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
           : t('This event is over. If people are still talking, you can join.')}
       </p>
       {details ? <OnlineJoinDetails text={details} /> : null}
-      {children}
       <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} />
+      {/* These appear once scripts have loaded, and must not move Join away from the pointer. */}
+      {children}
     </Card>
   )
 }

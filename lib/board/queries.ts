@@ -1,6 +1,6 @@
-import { missedMeeting } from '#lib/board/decide/seat'
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
+import { missedMeeting } from '#lib/board/decide/seat'
 import { identifyNamedPerson, identifyViewer } from '#lib/board/live/batched-session-lookups'
 import { privateViewOf, viewerAccessOf } from '#lib/board/live/connected-client'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'

@@ -140,6 +140,8 @@ export type RsvpLinkView = {
   givesSeat: boolean
   /** Leads to the board, and names the seat there if this link gives it. */
   boardPath: string
+  /** The same for the event's page. */
+  eventPath: string
   /** What the guest gets back by undoing their cancellation; null if they haven't canceled, or an organizer did. */
   undo: UndoView | null
   /** The roles that the guest loses by canceling. */
@@ -192,12 +194,14 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   const { first: confirmSignsIn, mayActForGuest } = await rsvpLinkPermissionsOf(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
   const givesSeat = token !== null && tokenGivesSeat(token, rsvpTokenScope(link))
+  const seatPath = link.rsvp && givesSeat ? seatPathOf({ ...link.rsvp, event: row }) : null
 
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
     heldTopics: await visibleHeldTopicsOf(actor, link.rsvp, row),
     givesSeat,
-    boardPath: link.rsvp && givesSeat ? seatPathOf({ ...link.rsvp, event: row }) : paths.board(row.slug),
+    boardPath: seatPath ?? paths.board(row.slug),
+    eventPath: seatPath ? `${seatPath}?to=event` : paths.event(row.slug),
     undo: link.rsvp && (await previewCancellationUndo(link.rsvp)),
     roles: link.rsvp ? await listRolesLostOnCancel(event.id, link.rsvp.personId) : [],
     event,

@@ -93,7 +93,8 @@ test('a guest returns to the call from the board, but the next guest of that bro
     await expect(page).toHaveURL(`/events/${event.slug}/board`)
   }
   const reloaded = page.waitForEvent('load')
-  await page.getByRole('button', { name: 'I’m someone else' }).click()
+  await page.getByRole('button', { name: 'Change name', exact: true }).click()
+  await page.getByRole('button', { name: 'Join as someone else' }).click()
   await reloaded
   await expect(page.locator('.connection.on')).toBeAttached()
   await expect(again).toHaveCount(0)
@@ -116,6 +117,42 @@ test('someone else with a guest’s link gets the call twice, but never their se
   await expect(page.getByText('Grace')).toHaveCount(0)
   const seats = await rowsOf(await siteDatabase(), 'SELECT "cameAt" FROM "Rsvp" WHERE "eventId" = $1', [event.id])
   expect(seats).toEqual([{ cameAt: null }])
+  await move(event.id, -90)
+})
+
+test('the board leads a latecomer with a seat to the call, and counts them once they open it', async ({ page }) => {
+  const event = await aMeeting('A late arrival', { ...inMinutes(-10), joinUrl: room })
+  await page.goto((await comes(page, event.slug)).replace('/j/', '/seat/'))
+  const toCall = page.getByRole('link', { name: 'Go to the call' })
+  await expect(toCall).toHaveAttribute('href', /^\/j\//)
+
+  await page.getByRole('button', { name: 'Join online' }).click()
+  await expect(page.getByText('You’re here as Grace.')).toBeVisible()
+  await expect(toCall).toHaveCount(0)
+
+  await page.getByRole('button', { name: 'I’m someone else' }).click()
+  await expect(page.getByLabel('Your name')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Join online' })).toBeVisible()
+  await move(event.id, -90)
+})
+
+test('a guest who gave a name becomes one person with their seat when they ask to', async ({ page }) => {
+  const event = await aMeeting('A name, then a link', { ...inMinutes(3000), joinUrl: room })
+  const seat = (await comes(page, event.slug)).replace('/j/', '/seat/')
+  await page.goto(`/events/${event.slug}/board`)
+  await page.getByLabel('Your name').fill('G.')
+  await page.getByRole('button', { name: 'Join', exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Not G.? Change name' })).toBeVisible()
+
+  await page.goto(`${seat}?to=event`)
+  await expect(page).toHaveURL(`/events/${event.slug}`)
+  await expect(saveSeatButton(page)).toHaveCount(0)
+
+  await page.goto(seat)
+  await page.getByRole('button', { name: 'That’s me' }).click()
+  await expect(page.getByText('You’re here as Grace.')).toBeVisible()
+  const { people } = await (await page.request.get(`/api/boards/${event.id}`)).json()
+  expect(people).toMatchObject([{ name: 'Grace' }])
   await move(event.id, -90)
 })
 

@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 
 type Context = { params: Promise<{ token: string }> }
 
-/** Names a guest's seat in a cookie, and leads to the board. Stores nothing, since mail scanners open links (rule 5). */
+/** Names a guest's seat in a cookie, and leads to the board or event. Stores nothing, since mail scanners open links (rule 5). */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
@@ -15,5 +15,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
 
   // The Join page takes the same token, and says what to do about a broken one.
   if (!opened) return redirectOrJsonResponse(303, [], paths.join(token))
-  return redirectOrJsonResponse(303, [opened.cookie], paths.board(opened.slug))
+
+  const pathOf = new URL(request.url).searchParams.get('to') === 'event' ? paths.event : paths.board
+  return redirectOrJsonResponse(303, [opened.cookie], pathOf(opened.slug))
 }

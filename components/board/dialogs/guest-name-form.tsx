@@ -11,7 +11,7 @@ import { t } from '#lib/translation/t'
 /** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
 export function GuestNameForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
-  const leave = useLeaveBoard('leave')
+  const leave = useLeaveBoard('leave', { keepsCall: false })
   const name = useBoard(({ me }) => me?.name ?? '')
   const staysHere = useBoard(({ view, me }) => view.stage === 'closed' || !me?.guest)
   const [errors, setErrors] = useState<string[]>([])

@@ -1,9 +1,10 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useSyncExternalStore } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
+import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { meetingHasEnded } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
@@ -25,28 +26,39 @@ const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
 
 function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
   const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
-  const offer = event.rsvpsClosed ? t('Event details') : t('Save a seat')
   return (
     <p className="board-line">
       {/* A browser may spell the day differently from the server. */}
       <strong suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</strong>
       <a href={rsvpPathOf(event)} className="text-link">
-        {hasRsvp ? t('Your RSVP') : offer}
+        {hasRsvp || event.rsvpsClosed ? t('Event details') : t('Save a seat')}
       </a>
     </p>
   )
 }
 
+/** The call opens in another tab, so this one checks again when it gets the focus back. */
+function subscribeToFocus(listener: () => void): () => void {
+  addEventListener('focus', listener)
+  return () => removeEventListener('focus', listener)
+}
+
 function WayToCall({ event }: { event: BoardEvent }): ReactNode {
   const isNew = useBoard(({ me }) => me === null)
-  if (event.callUrl || event.mode === 'in-person') return null
+  const checkedIn = useBoard(({ viewer }) => viewer.checkedIn)
+  const openedHere = useSyncExternalStore(
+    subscribeToFocus,
+    () => readRememberedCallLink(event.id),
+    () => null,
+  )
+  if (checkedIn || openedHere || event.mode === 'in-person') return null
 
   const isOnline = event.mode === 'online'
   return (
     <p className="board-line">
       {isOnline ? t('Not on the call yet?') : t('Not in the room?')}
-      <a href={rsvpPathOf(event)} className={isOnline && isNew ? buttonClass({}) : 'text-link'}>
-        {t('Get the link to the call')}
+      <a href={event.callUrl ?? rsvpPathOf(event)} className={isOnline && isNew ? buttonClass({}) : 'text-link'}>
+        {event.callUrl ? t('Go to the call') : t('Get the link to the call')}
       </a>
     </p>
   )

@@ -1,13 +1,13 @@
 'use client'
 
-import type { RefusalCode } from '#lib/board/model/refusals'
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardSeat } from '#lib/board/queries'
 import { t } from '#lib/translation/t'
 import { useLeaveBoard } from './use-leave-board.ts'
@@ -24,7 +24,8 @@ type Props = {
 /** Says whose link this browser has opened, and offers to join as them. People also get links from others. */
 export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): ReactNode {
   const { join, store } = useBoardLive()
-  const leave = useLeaveBoard(place)
+  const leave = useLeaveBoard(place, { keepsCall: true })
+  const isClosed = useBoard(({ view }) => view.stage === 'closed')
   const [busy, setBusy] = useState(false)
   const needsSignIn = refused !== null || seat.state === 'needs-sign-in'
   const name = <bdi>{seat.name}</bdi>
@@ -42,6 +43,7 @@ export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): Re
   return (
     <form className="board-seat needs-script" onSubmit={(event) => void send(event)}>
       <p className="heading text-title wrap-anywhere">{tRich('Welcome, {name}', { name })}</p>
+      {isClosed ? <p>{t('You took part, so you can read the board’s notes here too.')}</p> : null}
       {needsSignIn ? <p>{whySignInText(refused)}</p> : null}
       <div className="flex flex-wrap gap-3">
         {needsSignIn ? (

@@ -2,16 +2,18 @@ import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { forgetCallLink, rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
 
-/** Returns a function that makes this browser forget its guest and seat, so that someone else can join from it. */
-export function useLeaveBoard(place: string): () => Promise<void> {
+/**
+ * Returns a function that makes this browser forget its guest and seat, so that someone else can join from it.
+ * `keepsCall` is for whoever came by a guest's link, unlike the next user of a shared browser.
+ */
+export function useLeaveBoard(place: string, { keepsCall }: { keepsCall: boolean }): () => Promise<void> {
   const { boardId, store } = useBoardLive()
   return async () => {
     const outcome = await leaveBoard(boardId)
     if (!outcome.ok) return store.refuse(place, outcome.refusal)
 
-    // Whoever came by a guest's link keeps their way to the call.
     const { seatCallPath } = store.get().viewer
-    if (seatCallPath) rememberCallLink(boardId, seatCallPath + someoneElseSuffix)
+    if (keepsCall && seatCallPath) rememberCallLink(boardId, seatCallPath + someoneElseSuffix)
     else forgetCallLink(boardId)
 
     // Reload, so that no data of the previous guest stays on the page.

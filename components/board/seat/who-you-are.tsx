@@ -28,14 +28,14 @@ export function WhoYouAre({ slug }: { slug: string }): ReactNode {
 }
 
 export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode }): ReactNode {
-  const leave = useLeaveBoard(place)
+  const leave = useLeaveBoard(place, { keepsCall: true })
   const couldModerate = useBoard(({ me, index }) => !me?.moderator && index.people.get(me?.id ?? '')?.moderates)
   return (
     <div className="board-line text-fine text-muted">
       <p className="wrap-anywhere">{tRich('You’re here as {name}.', { name: <bdi>{name}</bdi> })}</p>
-      <button type="button" className="text-link needs-script" onClick={() => void leave()}>
+      <Button size="small" variant="quiet" className="needs-script" onClick={() => void leave()}>
         {t('I’m someone else')}
-      </button>
+      </Button>
       {couldModerate ? (
         <p>{tRich('You were made a moderator. <link>Sign in</link> to moderate.', { link: signIn })}</p>
       ) : null}
@@ -46,6 +46,7 @@ export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode })
 
 function MergeOffer({ name, slug }: { name: string; slug: string }): ReactNode {
   const { mergeIntoSeat, store } = useBoardLive()
+  const mayLoseVotes = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && me.votes.length > 0)
 
   function reloadOrRefuse(outcome: Outcome): void {
     if (outcome.ok) location.reload()
@@ -55,10 +56,11 @@ function MergeOffer({ name, slug }: { name: string; slug: string }): ReactNode {
   return (
     <div className="board-seat needs-script">
       <p className="wrap-anywhere">
-        {tRich('You opened the link of {name}. If that’s you, we’ll count you once, with one set of votes.', {
+        {tRich('You opened the link of {name}. If that’s you, we’ll count you once.', {
           name: <strong dir="auto">{name}</strong>,
         })}
       </p>
+      {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
       <div className="flex flex-wrap gap-3">
         <Button size="small" onClick={() => void mergeIntoSeat(name).then(reloadOrRefuse)}>
           {t('That’s me')}

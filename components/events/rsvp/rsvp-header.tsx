@@ -1,14 +1,13 @@
 import type { ReactNode } from 'react'
 import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/unicode'
 
-type Props = { kicker: string; event: EventView; children?: ReactNode }
+type Props = { kicker: string; event: EventView; eventPath?: string; children?: ReactNode }
 
 /** A compact header, so that the main button fits on a phone's first screen. `children` are the date and place. */
-export function RsvpHeader({ kicker, event, children }: Props): ReactNode {
+export function RsvpHeader({ kicker, event, eventPath = paths.event(event.slug), children }: Props): ReactNode {
   return (
     <header className="mb-4 grid gap-3 max-sm:-mt-8 sm:-mt-6 sm:mb-6 sm:gap-4">
       <CoverTint event={event} />
@@ -20,7 +19,9 @@ export function RsvpHeader({ kicker, event, children }: Props): ReactNode {
             dir={directionOf(event.title)}
             className="line-clamp-2 text-lead leading-tight wrap-anywhere sm:line-clamp-3 sm:text-title"
           >
-            <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
+            <a href={eventPath} className="text-link">
+              {event.title}
+            </a>
           </h1>
         </div>
       </div>

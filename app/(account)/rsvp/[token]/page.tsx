@@ -62,7 +62,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
       : null
   return (
     <Page width="narrow">
-      <RsvpHeader kicker={t('Your RSVP')} event={event}>
+      <RsvpHeader kicker={t('Your RSVP')} event={event} eventPath={link.value.eventPath}>
         <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
         {confirmed ? null : <LocationRow event={event} map={false} />}
       </RsvpHeader>
