@@ -26,6 +26,7 @@ export function EventRatingCard(): ReactNode {
   const cancelled = useBoard((state) => state.view.cancelled)
   const ratings = useBoard((state) => state.view.ratings)
   const ratedElsewhere = useBoard(({ me }) => me?.ratedElsewhere && me.rating === null)
+  const hasNotes = useBoard(({ meeting }) => meeting?.hasNotes)
   const summary = ratingText(ratings)
   if (cancelled || (!asked && !summary)) return null
   return (
@@ -37,6 +38,9 @@ export function EventRatingCard(): ReactNode {
       {asked ? <RatingScale values={ratings.values} /> : null}
       {summary || asked ? (
         <p className="fact text-muted">{summary || t('We don’t show who gave which rating.')}</p>
+      ) : null}
+      {summary && hasNotes ? (
+        <p className="fact text-muted">{t('Ratings from the thank-you email aren’t counted here.')}</p>
       ) : null}
       <RefusalMessage place="rate" />
     </Card>
