@@ -198,9 +198,9 @@ describe('the pulse', () => {
   })
 
   it('starts for those who came early, and says once that it ends', () => {
-    const room = roomAt(-1, aBoard())
+    const room = roomAt(-16, aBoard())
     const ana = enter(room, 'ana')
-    for (const minute of [-1, 0, 59, 60, 61]) {
+    for (const minute of [-16, -15, 59, 60, 61]) {
       vi.setSystemTime(noon + minutes(minute))
       room.pulse()
     }

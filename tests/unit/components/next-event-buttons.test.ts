@@ -1,8 +1,11 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
 import type { EventPageView } from '#lib/events/view'
+
+// It needs Next's router, and renders nothing.
+vi.mock('#components/events/event-time-watcher.tsx', () => ({ EventTimeWatcher: () => null }))
 
 const event = (day: number, going: number) =>
   ({
