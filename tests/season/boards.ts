@@ -26,13 +26,14 @@ export async function look({ world, user, event }: UserScene): Promise<Result<Bo
 /** Joins the board. A member's page does that by itself, which is only `watching`. */
 export async function join(
   { world, user, event }: UserScene,
-  options: { watching?: true; joinToken?: string } = {},
+  options: { watching?: true; joinToken?: string; merge?: true } = {},
 ): Promise<Result<unknown>> {
   const watching = options.watching && user.account !== null
   const body = {
     id: newId(),
     name: user.name,
     joinToken: options.joinToken,
+    merge: options.merge,
     ...(user.account && { member: true }),
     ...(watching && { watching }),
   }

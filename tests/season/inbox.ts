@@ -82,9 +82,25 @@ export function invitationTokens({ inbox, email }: Person, event: { id: string }
   return [...new Set(inbox.flatMap(({ to, text }) => (to === email && text.match(button)) || []))]
 }
 
+const linkKinds = [
+  'rsvp',
+  'feedback',
+  'j',
+  'seat',
+  'invitation',
+  'undo-series',
+  'unsubscribe',
+  'subscribe',
+  'notes-request',
+  'offer',
+  'address',
+  'sign-in/link',
+] as const
+const linkPattern = new RegExp(`/(${linkKinds.join('|')})/([\\w.-]+\\w)`, 'g')
+
 /** A personal link in an email or its calendar entry. `kind` is the first part of its path. */
 export type Link = {
-  kind: 'rsvp' | 'feedback' | 'j' | 'seat' | 'invitation' | 'undo-series'
+  kind: (typeof linkKinds)[number]
   token: string
   to: string
   event: StoredEvent | undefined
@@ -95,9 +111,7 @@ export function linksOf({ events }: World, { inbox }: Person): Link[] {
   const links = new Map<string, Link>()
   for (const mail of inbox) {
     const text = [mail, ...mail.entries].map((part) => part.text).join('\n')
-    for (const [path, kind, token = ''] of text.matchAll(
-      /\/(rsvp|feedback|j|seat|invitation|undo-series)\/([\w.-]+\w)/g,
-    )) {
+    for (const [path, kind, token = ''] of text.matchAll(linkPattern)) {
       // The token of a Confirm link names a request, which only the email relates to its event.
       const event =
         events.find((one) => [one, ...one.rsvps].some(({ id }) => token.startsWith(id))) ??

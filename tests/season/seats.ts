@@ -1,5 +1,8 @@
+import { POST as leaveRoute } from '#app/api/boards/[boardId]/leave/route'
+import { POST as participantsRoute } from '#app/api/boards/[boardId]/participants/route'
 import { POST as joinRoute } from '#app/api/join/[token]/route'
 import { GET as seatRoute } from '#app/seat/[token]/route'
+import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
 import { join } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
@@ -29,14 +32,17 @@ export async function pressJoin(scene: LinkScene, token: string): Promise<Result
     throw new Breach('Links: the call opens only for a seat, and only in time', `${user.label}, ${labelOf(event)}`)
   if (!isOver(event)) recordCheckIn(meetingOf(world, event), user.name, 'link')
 
-  return takeSeat(scene, token)
+  return takeSeat(scene, { joinToken: token })
 }
 
 /** Asks the board for the seat that the browser has named, or for that of a token. */
-export async function takeSeat(scene: LinkScene, joinToken?: string): Promise<Result<unknown>> {
+export async function takeSeat(
+  scene: LinkScene,
+  fields: { joinToken?: string; merge?: true } = {},
+): Promise<Result<unknown>> {
   const { user, event } = scene
   const barrier = barrierOf(scene)
-  const joined = await join(scene, { ...(joinToken && { joinToken }) })
+  const joined = await join(scene, fields)
   const detail = `${user.label}, ${labelOf(event)}`
   if (joined.ok && barrier) throw new Breach(`Links: no browser is admitted ${barrier}`, detail)
   if (!joined.ok && !barrier && mustAdmit(scene))
@@ -45,6 +51,17 @@ export async function takeSeat(scene: LinkScene, joinToken?: string): Promise<Re
 
   user.link.admittedTo.add(event.id)
   return joined
+}
+
+/** Joins by name, as by the QR code, if “That’s me” must work afterwards. Returns whether it did. */
+export async function joinByNameFirst(scene: LinkScene): Promise<boolean> {
+  const { world, user, event } = scene
+  if (hasSeat(user, event) || barrierOf(scene) || !mustAdmit(scene)) return false
+
+  await post(user, leaveRoute, { boardId: event.id })
+  const joined = await post(user, participantsRoute, { boardId: event.id }, { id: newId(), name: user.name })
+  if (joined.ok) world.history.push('    they gave their name first, and press “That’s me”')
+  return joined.ok
 }
 
 /** Under the Chatham House Rule, a member's look at the board may count as a use of their seat. */

@@ -6,7 +6,7 @@ import { join } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { invitationTokens, type Link, linksOf } from '#tests/season/inbox'
-import { openSeatLink, pressJoin, takeSeat } from '#tests/season/seats'
+import { joinByNameFirst, openSeatLink, pressJoin, takeSeat } from '#tests/season/seats'
 import { pick, settle, type UserScene, userStep, which } from '#tests/season/step'
 import { castVote, proposeTopic } from '#tests/season/steps-board'
 import { fillInForm } from '#tests/season/steps-guests'
@@ -47,9 +47,10 @@ export const openTopics = userStep(
     if (!guest) return null
 
     const user = laptopOf(scene.world, guest.person)
+    const gaveName = which % 2 === 1 && (await joinByNameFirst({ ...scene, user }))
     if (!(await openSeatLink(user, guest.token)))
       throw new Breach('Links: the button about topics leads to the board', user.label)
-    return takeSeat({ ...scene, user })
+    return takeSeat({ ...scene, user }, gaveName ? { merge: true } : {})
   },
 )
 

@@ -1,17 +1,21 @@
 import { isDeepStrictEqual } from 'node:util'
-import { POST as participantsRoute } from '#app/api/boards/[boardId]/participants/route'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { POST as joinRoute } from '#app/api/join/[token]/route'
 import { visitor } from '#lib/auth/actor'
+import { identifyNamedPerson } from '#lib/board/live/batched-session-lookups'
 import { getBoard } from '#lib/board/queries'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry-over'
 import { getInvitation } from '#lib/events/announcements/invitation'
-import { getMeetingLinkPageData } from '#lib/events/meeting-links'
+import { findSeatOfMeetingLink, getMeetingLinkPageData } from '#lib/events/meeting-links'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { getUndoSeriesPageData } from '#lib/events/series/undo-booking'
 import { getJoinDetailsByRsvpLink } from '#lib/events/venue'
-import { newId } from '#lib/ids'
+import { getNotesRequestPageData } from '#lib/notes/email-requests'
 import { getFeedbackPageData } from '#lib/notes/feedback'
+import { getOfferConfirmationPageData } from '#lib/people/offers/queries'
+import { getPersonBySignInLink } from '#lib/people/queries'
+import { getAddressChangePageData } from '#lib/people/queries-account'
+import { getSubscribePageData, getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { ok } from '#lib/result'
 import { Breach } from '#tests/season/breach'
 import { claimOf, post } from '#tests/season/browser'
@@ -52,6 +56,12 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
     const page = await getInvitation(visitor, token)
     return page.ok ? page.value : null
   },
+  unsubscribe: ({ token }) => getUnsubscribePageData(visitor, token),
+  subscribe: ({ token }) => getSubscribePageData(visitor, token),
+  'notes-request': ({ token }) => getNotesRequestPageData(visitor, token),
+  offer: ({ token }) => getOfferConfirmationPageData(visitor, token),
+  address: ({ token }) => getAddressChangePageData(visitor, token),
+  'sign-in/link': ({ token }) => getPersonBySignInLink(visitor, token),
 }
 
 export const opensAllLinks = userStep('PERSON opens every link of every email', ['stranger'], {}, async ({ world }) => {
@@ -73,7 +83,9 @@ function checkPage(world: World, person: Person, user: LinkUser, { kind, to, eve
   const source = `the page behind /${kind}`
   const text = JSON.stringify(value)
   const detail = `${user.label}, ${source}`
-  if (to !== person.email) throw new Breach('Links: a change of address ends the old ones', detail)
+  // The old mailbox can still unsubscribe, and see how the change of address ended.
+  const outlivesAddress = kind === 'unsubscribe' || kind === 'address'
+  if (to !== person.email && !outlivesAddress) throw new Breach('Links: a change of address ends the old ones', detail)
   if (/"rating":\d/.test(text)) throw new Breach('Links: none shows a rating', detail)
 
   // Every topic on an RSVP's page is there because it is the guest's.
@@ -87,20 +99,22 @@ function checkPage(world: World, person: Person, user: LinkUser, { kind, to, eve
 /** Presses the buttons that must lead nowhere: those of an ended seat, and of an invitation whose seat exists. */
 async function pressWithoutRight(person: Person, user: LinkUser, { kind, token, event }: Link): Promise<void> {
   if (!event) return
-  const joinBoard = (body = {}) => post(user, participantsRoute, { boardId: event.id }, { id: newId(), ...body })
+  // Joining the board would add an ordinary guest, so this asks whom it would admit.
+  const namesSomeone = async (link = {}) =>
+    (await identifyNamedPerson(event.id, { ...(await claimOf(user, event)), ...link })) !== null
 
   if (kind === 'invitation' && rsvpOf(event, person)) {
     await post(user, invitationRoute, { token })
-    if ((await joinBoard()).ok) throw new Breach('Links: an invitation gives no seat that exists', user.label)
+    if (await namesSomeone()) throw new Breach('Links: an invitation gives no seat that exists', user.label)
   }
 
   if ((kind === 'j' || kind === 'seat') && !isLinkGood(user, event)) {
     const answers = [
-      await joinBoard({ joinToken: token }),
       await post(user, joinRoute, { token }),
       await post(user, joinRoute, { token }, { someoneElse: true }),
     ]
-    if (answers.some((answer) => answer.ok))
+    const seat = await findSeatOfMeetingLink(token, event.id)
+    if (answers.some((answer) => answer.ok) || (await namesSomeone({ seat })))
       throw new Breach('Links: an ended one opens neither call nor board', user.label)
   }
 }
