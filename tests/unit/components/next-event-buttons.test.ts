@@ -1,8 +1,12 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, it, vi } from 'vitest'
+import { afterAll, expect, it, vi } from 'vitest'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
 import type { EventPageView } from '#lib/events/view'
+
+// Other files have loaded these modules without the mock, or load them after this one.
+vi.hoisted(() => vi.resetModules())
+afterAll(() => void vi.resetModules())
 
 // It needs Next's router, and renders nothing.
 vi.mock('#components/events/event-time-watcher.tsx', () => ({ EventTimeWatcher: () => null }))
