@@ -38,6 +38,8 @@ test('changes nothing on GET and HEAD of any mailed link', async () => {
 
   const links = (await mailsTo(request, email)).flatMap(linksOf).filter((link) => link.startsWith(siteUrl))
   expect(links.length).toBeGreaterThanOrEqual(5)
+  // The button about topics leads to the board, which anyone's first look creates.
+  expect((await request.get(`/api/boards/${event.id}`)).status()).toBe(200)
   // The job that sent the last email still has to record that.
   const site = await reachSite(siteUrl)
   await settled(site).finally(() => site.client.end())

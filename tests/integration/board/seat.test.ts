@@ -23,6 +23,7 @@ import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { aCommand, accepted, aTopic, codeOf, run, watch } from '#tests/support/board'
 import { aMember, anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { statementsOf } from '#tests/support/statements'
 import { POST as postParticipant } from '../../../app/api/boards/[boardId]/participants/route.ts'
 
 /** A browser on one board, which keeps its cookies. */
@@ -80,6 +81,16 @@ describe('one seat', () => {
     expect(answer).toMatchObject({ guest: true, participantId: (await phone.see()).me?.id })
     expect([await phone.send(vote), await tablet.send(vote)]).toEqual(['already-voted', 'already-voted'])
     expect(await names()).toEqual(['Ana', 'Mo'])
+  })
+
+  it('votes with as many SQL statements as a member', async () => {
+    const { phone, laptop, vote, joinToken } = await aMeeting({ stacking: true })
+    await laptop.join({ joinToken })
+    await phone.send(vote)
+
+    const statementsIn = (browser: typeof phone) =>
+      statementsOf(async () => expect(await browser.send(vote)).toBe('accepted'))
+    expect(await statementsIn(laptop)).toBe(await statementsIn(phone))
   })
 
   it('is a visitor in a browser that has only opened its link, until a press', async () => {
