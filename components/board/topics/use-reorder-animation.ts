@@ -7,9 +7,14 @@ const slide = { duration: 220, easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)' }
 /** Animates a list's children to their new positions on reorder. Skips a dragged child and respects reduced motion. */
 export function useReorderAnimation(list: RefObject<HTMLElement | null>, order: readonly string[]): void {
   const places = useRef(new Map<Element, Position>())
+  const width = useRef<number>(undefined)
   const key = order.join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the order changes
   useLayoutEffect(() => {
+    // After a resize, the old positions may lie outside the window.
+    if (width.current !== list.current?.offsetWidth) places.current.clear()
+    width.current = list.current?.offsetWidth
+
     const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
     const next = new Map<Element, Position>()
     for (const item of (list.current?.children ?? []) as Iterable<HTMLElement>) {
