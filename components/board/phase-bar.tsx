@@ -28,24 +28,22 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
   const closeBoard = useCloseBoard()
   if (!moderator || phase === 'closed') return null
   return (
-    <>
-      <div className="phase-bar needs-script">
-        <fieldset className="phases">
-          <legend className="sr-only">{t('Phase of the board')}</legend>
-          {switchablePhases.map((to) => (
-            <PhaseButton key={to} to={to} now={phase === to} />
-          ))}
-          <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
-            {t('Close…')}
-          </Button>
-        </fieldset>
-        <NextPhaseButton event={event} />
-        {phase === 'discussing' ? null : <LastActionWithUndo />}
-        <ModeratorToolButtons event={event} />
-        <RefusalMessage place="phase" />
-      </div>
+    <div className="phase-bar needs-script">
+      <fieldset className="phases">
+        <legend className="sr-only">{t('Phase of the board')}</legend>
+        {switchablePhases.map((to) => (
+          <PhaseButton key={to} to={to} now={phase === to} />
+        ))}
+        <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
+          {t('Close…')}
+        </Button>
+      </fieldset>
+      <NextPhaseButton event={event} />
+      {phase === 'discussing' ? null : <LastActionWithUndo />}
       <EarlyStartNotice />
-    </>
+      <ModeratorToolButtons event={event} />
+      <RefusalMessage place="phase" />
+    </div>
   )
 }
 

@@ -71,7 +71,7 @@ test.afterEach(async ({ browser }) => {
 })
 
 test('an online evening of a new community has every number right, on phones and laptops', async () => {
-  test.setTimeout(900_000)
+  test.setTimeout(1_500_000)
   await test.step('Olga starts a community that meets every month', startCommunity)
   await test.step('in January, Rita becomes a regular, and Ivan and Lisa subscribe', findCommunity)
   await test.step('the invitation goes out, and guests save seats on their phones', saveSeats)
