@@ -77,11 +77,13 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
             />
             {hasComment && !draft ? (
               <Notice tone="success" title={t('Your comment is saved.')}>
-                {isCommentHidden
-                  ? tRich('<link>Sign in</link> to read it, or write a new one to replace it.', {
+                {isCommentHidden ? (
+                  <p>
+                    {tRich('<link>Sign in</link> to read it, or write a new one to replace it.', {
                       link: <TextLink href={paths.signIn(paths.feedback(token))} />,
-                    })
-                  : null}
+                    })}
+                  </p>
+                ) : null}
               </Notice>
             ) : null}
             <SubmitButton wide variant="secondary">
