@@ -1,9 +1,10 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
+import { memo, type ReactNode, useState } from 'react'
 import { t } from '#lib/translation/t'
 import { maxDots } from './count-dots-and-bar.tsx'
-import { DotRing } from './dot-ring.tsx'
+import { cx } from './cx.ts'
+import { DotRing, handleAngle } from './dot-ring.tsx'
 
 /**
  * The cup animates only if the time left jumps by more than this, in thousandths of the total time. A normal one-second
@@ -11,57 +12,100 @@ import { DotRing } from './dot-ring.tsx'
  */
 const animationThreshold = 50
 
-/**
- * A timer drawn as a coffee cup, with a dot for each person. `fraction` (0 to 1) is the time left, `label` is the time
- * ("3:06"), and `note` is a word below it ("paused"). `text` is for screen readers. `over` means that time is up.
- */
-export function TimerCup({
-  fraction,
-  label,
-  note,
-  text,
-  total,
-  filled,
-  over = false,
-  className,
-}: {
+/** The saucer has `total` dots, one per person, of which `filled` are filled. */
+type People = { total: number; filled: number }
+
+type Props = People & {
+  /** The time left, from 0 to 1. */
   fraction: number
+  /** The time, such as "3:06". */
   label: string
+  /** A few words below the time, such as "of 5 minutes". A small cup hides them, unless they say "paused". */
   note?: string
+  /** For screen readers. */
   text: string
-  total: number
-  filled: number
+  /** Whether time is up. */
   over?: boolean
   className?: string
-}): ReactNode {
+}
+
+/** A timer drawn as a cup of coffee from above. It is a square, and `className` gives it a width or a height. */
+export function TimerCup({ fraction, label, note, text, total, filled, over = false, className }: Props): ReactNode {
+  const under = note ?? (total > maxDots ? t('{count} of {total}', { count: filled, total }) : null)
+  const paused = note === t('paused')
+
+  return (
+    <svg viewBox="0 0 200 200" role="img" aria-label={text} data-theme="light" className={cx('cup', className)}>
+      <CupOnSaucer total={total} filled={filled} />
+      <circle cx="100" cy="100" r="58" className="cup-coffee" />
+      <circle cx="100" cy="100" r="51.6" strokeWidth="5.4" className={cx('cup-track', over && 'over')} />
+      <CremaArc fraction={fraction} />
+      <g className={cx('cup-words', under && 'with-note', paused && 'paused')}>
+        <text x="100" y="100" dy="0.34em" fontSize={labelFontSize(label)} className="timer-label">
+          {label}
+        </text>
+        {under ? (
+          <text x="100" y="120" dy="1em" className="timer-note">
+            {under}
+          </text>
+        ) : null}
+      </g>
+    </svg>
+  )
+}
+
+/** The same cup with only a drop left. It is decorative. */
+export function EmptyCup({ total, filled, className }: People & { className?: string }): ReactNode {
+  return (
+    <svg viewBox="0 0 200 200" aria-hidden="true" data-theme="light" className={cx('cup', className)}>
+      <CupOnSaucer total={total} filled={filled} />
+      <circle cx="100" cy="100" r="58" className="cup-inside" />
+      <circle cx="100" cy="100" r="39" className="cup-saucer" />
+      <path d="M64.6 116.4A39 39 0 0 0 129.4 125.6 52 52 0 0 1 64.6 116.4Z" className="fill-crema" />
+    </svg>
+  )
+}
+
+/** Memoized, because a tick of the timer changes none of it. */
+const CupOnSaucer = memo(function CupOnSaucer({ total, filled }: People): ReactNode {
+  const handle = (
+    <path d="M87 36V26.5a13 13 0 0 1 26 0V36" strokeWidth="6.2" transform={`rotate(${handleAngle} 100 100)`} />
+  )
+
+  return (
+    <>
+      <circle cx="104" cy="105.4" r="94" className="cup-saucer-shadow" />
+      <circle cx="100" cy="100" r="94" strokeWidth="0.6" className="cup-saucer cup-saucer-edge" />
+      <circle cx="100" cy="100" r="75.2" strokeWidth="1.2" className="cup-saucer-edge" />
+      <g transform="translate(3 4)" className="cup-shadow">
+        {handle}
+        <circle cx="100" cy="100" r="63.2" strokeWidth="8" />
+      </g>
+      <DotRing total={total} filled={filled} />
+      <g className="stroke-accent">
+        {handle}
+        <circle cx="100" cy="100" r="65.4" strokeWidth="3.6" className="fill-surface" />
+      </g>
+    </>
+  )
+})
+
+function CremaArc({ fraction }: { fraction: number }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
   const shouldAnimate = useShouldAnimateCup(left)
-  const under = note ?? (total > maxDots ? t('{count} of {total}', { count: filled, total }) : null)
+  if (left === 0) return null
+
   return (
-    <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
-      <DotRing total={total} filled={filled} />
-      <circle cx="100" cy="100" r="60" fill="none" strokeWidth="27" className="stroke-rim-soft" />
-      {over ? <circle cx="100" cy="100" r="72" fill="none" strokeWidth="3" className="stroke-now" /> : null}
-      <g fill="none" transform="rotate(-90 100 100)">
-        <CoffeeArc left={left} shouldAnimate={shouldAnimate} r={60} width={27} className="stroke-coffee" />
-        <CoffeeArc left={left} shouldAnimate={shouldAnimate} r={72.4} width={2.2} className="stroke-crema" />
-      </g>
-      <text
-        x="100"
-        y={under ? 96 : 101}
-        textAnchor="middle"
-        dominantBaseline="central"
-        fontSize={labelFontSize(label)}
-        className="timer-label"
-      >
-        {label}
-      </text>
-      {under ? (
-        <text x="100" y="121" textAnchor="middle" fontSize="8.5" className="timer-note">
-          {under}
-        </text>
-      ) : null}
-    </svg>
+    <circle
+      cx="100"
+      cy="100"
+      r="51.6"
+      transform="rotate(-90 100 100)"
+      strokeWidth="5.4"
+      pathLength="1000"
+      strokeDasharray={`${left} 1000`}
+      className={cx('coffee-left', shouldAnimate && 'pours')}
+    />
   )
 }
 
@@ -74,22 +118,5 @@ function useShouldAnimateCup(left: number): boolean {
 
 /** The font size of the timer's label. "12:00" and longer labels get a smaller size, to fit inside the cup. */
 function labelFontSize(label: string): number {
-  return label.length > 5 ? 20 : label.length > 4 ? 26 : 32
-}
-
-type CoffeeArcProps = { left: number; shouldAnimate: boolean; r: number; width: number; className: string }
-
-function CoffeeArc({ left, shouldAnimate, r, width, className }: CoffeeArcProps): ReactNode {
-  if (left === 0) return null
-  return (
-    <circle
-      cx="100"
-      cy="100"
-      r={r}
-      strokeWidth={width}
-      pathLength="1000"
-      strokeDasharray={`${left} 1000`}
-      className={`coffee-left ${shouldAnimate ? 'pours ' : ''}${className}`}
-    />
-  )
+  return Math.min(35, Math.floor(150 / label.length))
 }

@@ -30,16 +30,18 @@ describe('dots', () => {
 })
 
 describe('the ring', () => {
-  it('starts at the top, goes clockwise, and its dots never touch', () => {
-    expect(layOutDotsOnRing(4).map(({ x, y }) => [x, y])).toEqual([
-      [100, 12],
-      [188, 100],
-      [100, 188],
-      [12, 100],
-    ])
-    const [a, b] = layOutDotsOnRing(24)
-    if (!a || !b) throw new Error('no dots')
-    expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * a.r)
+  it('goes clockwise from the handle', () => {
+    const corners = layOutDotsOnRing(4).map(({ x, y }) => `${y > 100 ? 'bottom' : 'top'} ${x > 100 ? 'right' : 'left'}`)
+    expect(corners).toEqual(['bottom right', 'bottom left', 'top left', 'top right'])
+  })
+
+  it.each([1, 2, 5, 7, 13, 24, 36, 48])('keeps %i dots clear of each other and of the handle', (total) => {
+    const handle = { x: 171.6, y: 83.5, r: 16.1 }
+    const circles = [handle, ...layOutDotsOnRing(total)]
+    expect(circles).toHaveLength(total + 1)
+
+    for (const [at, a] of circles.entries())
+      for (const b of circles.slice(at + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.r + b.r)
   })
 
   it('has no dots for zero people, and an arc for many', () => {
