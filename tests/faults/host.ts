@@ -64,7 +64,7 @@ export class Host {
     return {
       splitting: count('set-tables'),
       'people who moved': this.#clients.filter((client) => seats(client).size > 1).length,
-      'topics that guests started': count('start-topic', guests),
+      'topics that guests started': count('start-topic', guests) + count('next-topic', guests),
       'thumbs at tables': count('thumb'),
       'timers that ended together': this.#together.size,
     }
@@ -102,5 +102,6 @@ function turnOf({ view, me }: ClientState, look: number): Order[] {
   if (!current) return next ? [{ type: 'start-topic', topicId: next.id, table }] : []
   if (!current.roundId) return []
   const timeboxId = current.timebox.id
-  return [round?.open ? { type: 'thumb', timeboxId, value: 'up' } : { type: 'finish-topic', timeboxId }]
+  if (round?.open) return [{ type: 'thumb', timeboxId, value: 'up' }]
+  return [next ? { type: 'next-topic', timeboxId, topicId: next.id } : { type: 'finish-topic', timeboxId }]
 }

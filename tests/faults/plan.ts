@@ -53,6 +53,7 @@ const AT_TABLES: readonly [Try['type'], ...Try['type'][]] = [
     'propose',
   ] as const),
   ...(['start-topic', 'start-topic', 'start-topic', 'start-topic', 'finish-topic', 'continue-topic', 'undo'] as const),
+  'next-topic',
   ...(['pause-timebox', 'resume-timebox', 'end-timebox', 'hold-outcome', 'raise-hand', 'call-on', 'add-line'] as const),
 ]
 /** Each client's first commands, so that there is content to act on. */

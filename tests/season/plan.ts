@@ -91,6 +91,7 @@ const meeting = inOrder(
   maybe(board.useRealThumbs),
   mostly(board.discuss),
   board.note,
+  board.nextTopic,
   board.note,
   fc.oneof(board.anyOpenStep, board.anyOpenStep, accounts.guestSignsIn),
 )

@@ -168,6 +168,13 @@ export const discuss = userStep(
   },
 )
 
+export const nextTopic = userStep('PERSON moves on to the next topic of EVENT', ['moderator'], {}, (scene) =>
+  send(scene, (page) => {
+    const topic = shownTopics(page).find(({ status }) => status === 'open')
+    return page.current && topic && { type: 'next-topic', timeboxId: page.current.timebox.id, topicId: topic.id }
+  }),
+)
+
 export const split = userStep('PERSON splits the room of EVENT', moderators, {}, (scene) =>
   send(scene, () => ({ type: 'set-tables', count: 2 })),
 )

@@ -114,6 +114,8 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
       return byYou ? t('You gave the topic more time') : t('{name} gave the topic more time', { name })
     case 'finish-topic':
       return byYou ? t('You finished the topic') : t('{name} finished the topic', { name })
+    case 'next-topic':
+      return byYou ? t('You moved on to {topic}', { topic }) : t('{name} moved on to {topic}', { name, topic })
     case 'hold-outcome':
       return byYou ? t('You stopped the countdown') : t('{name} stopped the countdown', { name })
     case 'vote-continued':

@@ -10,7 +10,6 @@ import {
   type Participant,
   type Phase,
   stageAndPermissionsOfPhase,
-  timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
@@ -39,7 +38,13 @@ import {
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
 import { markAttended } from './attendance.ts'
 import { buildSituationForRuleChecks } from './build-rule-inputs.ts'
-import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
+import {
+  decideTimebox,
+  decideTimerCommand,
+  finishTopics,
+  topicStartedEventOf,
+  withoutUnavailableNextTopic,
+} from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
 import {
@@ -88,7 +93,9 @@ export function decide(
   const at = Math.max(now, board.lastAt)
 
   if (isSystemCommand(command)) return 'system' in by ? decideSystemCommand(board, command, at) : refuse('not-admitted')
-  return 'system' in by ? refuse('not-admitted') : decideParticipantCommand(board, command, by, at)
+  if ('system' in by) return refuse('not-admitted')
+
+  return decideParticipantCommand(board, withoutUnavailableNextTopic(board, command), by, at)
 }
 
 function boardAsSenderKnowsIt(board: Board, { id, seatBrowser, byRsvpLink }: ParticipantActor): Board {
@@ -313,18 +320,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: 'table-named', number: command.table, name: command.name ?? '', at }]
     case 'sit':
       return [{ type: 'sat', participantId, table: command.table, at }]
-    case 'start-topic': {
-      const timebox = newTimebox(command.id, 1, timeboxSeconds(board.settings.ladder, 1), at)
-      return [
-        {
-          type: 'topic-started',
-          topicId: command.topicId,
-          timebox,
-          ...tableFieldOf(board, tableNumberOf(command)),
-          at,
-        },
-      ]
-    }
+    case 'start-topic':
+      return [topicStartedEventOf(board, command, tableNumberOf(command), at)]
     case 'raise-hand':
       return [{ type: 'hand-raised', participantId: command.participantId, at }]
     case 'lower-hand':

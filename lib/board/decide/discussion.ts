@@ -1,12 +1,33 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
-import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
+import type { BoardCommand } from '#lib/board/model/schema'
+import {
+  type Board,
+  findTopic,
+  type Id,
+  type Instant,
+  type Round,
+  type Timebox,
+  timeboxSeconds,
+} from '#lib/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'
 import { headCountOf, OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
 import { withUndoableLogEntry } from './moderator-log.ts'
 import type { SystemCommand } from './people.ts'
+
+/**
+ * Turns `next-topic` into `finish-topic` if its topic can't be started anymore, as when another table was faster. The
+ * sender still wants the running topic to end, but hasn't chosen any other topic to follow it.
+ */
+export function withoutUnavailableNextTopic(board: Board, command: BoardCommand): BoardCommand {
+  if (command.type !== 'next-topic') return command
+
+  const topic = findTopic(board, command.topicId)
+  const isAvailable = topic?.status === 'open' && !topic.hidden
+  return isAvailable ? command : { type: 'finish-topic', id: command.id, timeboxId: command.timeboxId }
+}
 
 /** The events for a timebox command that has passed all checks, or none if its timebox is no longer running. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
@@ -44,6 +65,8 @@ function eventsOfTimeboxCommand(
       return startNextTimebox(board, current, command.id, at)
     case 'finish-topic':
       return finishTopics(board, [current], at)
+    case 'next-topic':
+      return [...finishTopics(board, [current], at), topicStartedEventOf(board, command, current.table, at)]
     case 'hold-outcome':
       return roundId ? [{ type: 'outcome-held', roundId, at }] : []
     case 'thumb':
@@ -127,6 +150,17 @@ function startNextTimebox(board: Board, { topicId, timebox }: RunningTopic, id: 
   return [{ type: 'topic-continued', topicId, timebox: next, at }]
 }
 
+/** The topic's first timebox gets the id of the command. */
+export function topicStartedEventOf(
+  board: Board,
+  { id, topicId }: { id: Id; topicId: Id },
+  table: number,
+  at: Instant,
+): BoardEvent {
+  const timebox = newTimebox(id, 1, timeboxSeconds(board.settings.ladder, 1), at)
+  return { type: 'topic-started', topicId, timebox, ...tableFieldOf(board, table), at }
+}
+
 export function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)
@@ -140,6 +174,6 @@ export function finishTopics(board: Board, running: readonly RunningTopic[], at:
 }
 
 /** Creates a running timebox that starts at `at`. `number` is 1 for a topic's first timebox. */
-export function newTimebox(id: Id, number: number, seconds: number, at: Instant): Timebox {
+function newTimebox(id: Id, number: number, seconds: number, at: Instant): Timebox {
   return { id, number, lengthMs: seconds * 1000, endsAt: at + seconds * 1000, leftMs: null }
 }

@@ -152,9 +152,13 @@ function addSpentTime(board: Board, current: Omit<Current, 'roundId'>, at: Insta
 
 /** Sets a table's topic. Also lowers its raised hands and clears its speaker, which belonged to the previous topic. */
 function withCurrentTopic(board: Board, table: number, current: Current | null): Board {
+  return withTableState(withoutHandsAndSpeaker(board, table), table, { current })
+}
+
+export function withoutHandsAndSpeaker(board: Board, table: number): Board {
   const up = [...board.participants.values()].filter((one) => one.handAt !== null && tableNumberOf(one) === table)
   const participants = up.reduce((rows, { id }) => withFields(rows, id, { handAt: null }), board.participants)
-  return withTableState({ ...board, participants }, table, { current, speakerId: null })
+  return withTableState({ ...board, participants }, table, { speakerId: null })
 }
 
 function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {

@@ -1,7 +1,9 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
+import { tableNumberOf } from '#lib/board/model/tables'
 import { totalVotesCastBy, votesConflictWithSettings } from '#lib/board/rules/votes'
+import { withoutHandsAndSpeaker } from './discussion.ts'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './repair-votes-after-undo.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
@@ -74,15 +76,22 @@ function recordRowChanges(
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
-  if (
-    act.undo.some(
-      (change) => (!isVoteChange(change) || act.kind === 'fresh-ballots') && !isUnchangedSince(board, change),
-    )
-  )
-    return false
+
+  const start = withoutHandsOfNextTopic(board, act)
+  const compared = act.undo.filter((change) => !isVoteChange(change) || act.kind === 'fresh-ballots')
+  if (!compared.every((change) => isUnchangedSince(start, change))) return false
+
   const back = withActionUndone(board, act.id, true)
   if (votesConflictWithSettings(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
+}
+
+/**
+ * People raise their hands as soon as a topic starts. Those hands and the new speaker must neither block the undo of
+ * `next-topic` nor join the queue of the earlier topic.
+ */
+function withoutHandsOfNextTopic(board: Board, act: Act): Board {
+  return act.kind === 'next-topic' ? withoutHandsAndSpeaker(board, tableNumberOf(act)) : board
 }
 
 type FieldChange = UndoData[number]
@@ -163,10 +172,12 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
   if (!act?.undo) return board
+
+  const start = withoutHandsOfNextTopic(board, act)
   const unchanged = act.undo.filter((change) => !isVoteChange(change) || isUnchangedSince(board, change))
   const { board: base, places: changes } = whole
-    ? revertMerges(board, act.undo, unchanged)
-    : { board, places: unchanged }
+    ? revertMerges(start, act.undo, unchanged)
+    : { board: start, places: unchanged }
   const back = whole ? cleanUpAfterUndo(restoreOldValues(base, changes), act.undo) : restoreOldValues(base, changes)
   const returned = unchanged
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))

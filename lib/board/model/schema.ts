@@ -199,6 +199,13 @@ export const boardCommand = z.discriminatedUnion(
     timeboxCommand('end-timebox'),
     timeboxCommand('continue-topic'),
     timeboxCommand('finish-topic'),
+    z.strictObject({
+      ...timeboxRef,
+      type: z.literal('next-topic'),
+      topicId: id.describe(
+        'The topic to start at the same table. If it can’t be started, the running topic is only finished.',
+      ),
+    }),
     timeboxCommand('hold-outcome'),
     z.strictObject({
       ...timeboxRef,

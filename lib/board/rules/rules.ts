@@ -97,6 +97,7 @@ const ACCESS = {
   'end-timebox': { by: 'table', logged: true },
   'continue-topic': { by: 'table', logged: true },
   'finish-topic': { by: 'table', logged: true },
+  'next-topic': { by: 'table', logged: true },
   'hold-outcome': { by: 'table', logged: true },
   thumb: { by: 'participants' },
   'raise-hand': { by: 'participants' },

@@ -67,6 +67,7 @@ function checkTimeboxState(
     case 'thumb':
       return roundId && round?.open ? null : 'no-round'
     case 'finish-topic':
+    case 'next-topic':
       return null
     default:
       return command satisfies never

@@ -231,3 +231,30 @@ it('saves a batch that finishes one topic and starts the next, whatever their id
   const { answers } = await transaction((tx) => runCommandBatch(tx, boardId, both, null))
   expect(answers.map((answer) => answer.ok)).toEqual([true, true])
 })
+
+it('moves on by one topic when two moderators press Next topic at once, and saves its undo', async () => {
+  const mo = (await aMember('Mo', 'organizer')).claim
+  const olga = (await aMember('Olga', 'organizer')).claim
+  const boardId = await aBoard()
+  const tea = await aTopic(mo, boardId, 'Tea')
+  const naps = await aTopic(olga, boardId, 'Naps')
+  accepted(await run(mo, boardId, { type: 'set-phase', phase: 'discussing' }))
+  accepted(await run(mo, boardId, { type: 'start-topic', topicId: tea }))
+  const statuses = async () => {
+    const topics = await db().topic.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
+    return topics.map(({ status }) => status)
+  }
+
+  const next = await asSeen(boardId, { type: 'next-topic', topicId: naps })
+  const first = aCommand(next)
+  const presses: BoardRequest[] = [
+    { type: 'command', claim: mo, command: first },
+    { type: 'command', claim: olga, command: aCommand(next) },
+  ]
+  const { answers } = await transaction((tx) => runCommandBatch(tx, boardId, presses, null))
+  expect(answers.map(codeOf)).toEqual(['accepted', 'moved-on'])
+  expect(await statuses()).toEqual(['discussed', 'discussing'])
+
+  accepted(await run(olga, boardId, { type: 'undo', actId: first.id }))
+  expect(await statuses()).toEqual(['discussing', 'open'])
+})

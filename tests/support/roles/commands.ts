@@ -117,6 +117,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   },
   'continue-topic': { cells: moderators, on: 'up', send: aTimebox },
   'finish-topic': { cells: moderators, on: 'topic', send: aTimebox },
+  'next-topic': { cells: moderators, on: 'topic', send: ({ timeboxId, mine }) => ({ timeboxId, topicId: mine }) },
   thumb: { cells: participants, on: 'up', send: ({ timeboxId }) => ({ timeboxId, value: 'up' }) },
   'add-line': { cells: participants, on: 'discussing', send: ({ theirs }) => ({ topicId: theirs, ...line }) },
   'edit-line mine': { cells: participants, on: 'discussing', send: ({ myLine }) => ({ lineId: myLine, ...line }) },

@@ -11,7 +11,7 @@ type Named = 'timeboxId' | 'topicId' | 'clockId'
 export const AIMS = {
   ...{ 'pause-timebox': 'timeboxId', 'resume-timebox': 'timeboxId', 'extend-timebox': 'timeboxId' },
   ...{ 'end-timebox': 'timeboxId', 'continue-topic': 'timeboxId', 'finish-topic': 'timeboxId' },
-  ...{ 'hold-outcome': 'timeboxId', thumb: 'timeboxId' },
+  ...{ 'next-topic': 'timeboxId', 'hold-outcome': 'timeboxId', thumb: 'timeboxId' },
   ...{ 'raise-hand': 'topicId', 'lower-hand': 'topicId', 'call-on': 'topicId' },
   'stop-clock': 'clockId',
 } as const satisfies Record<TimeboxCommand['type'], 'timeboxId'> & Partial<Record<BoardCommand['type'], Named>>

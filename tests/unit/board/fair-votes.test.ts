@@ -9,7 +9,7 @@ const aboutVotes = historyOf([
   ...(['propose', 'vote', 'vote', 'vote', 'unvote', 'undo', 'undo', 'undo', 'change-settings'] as const),
   ...(['merge-topics', 'unmerge-topic', 'fresh-ballots', 'claim-guest', 'withdraw-topic', 'remove-topic'] as const),
   ...(['set-paper-voters', 'set-paper-votes', 'set-phase', 'remove-participant', 'forget'] as const),
-  ...(['start-topic', 'finish-topic', 'set-phase'] as const),
+  ...(['start-topic', 'finish-topic', 'next-topic', 'set-phase'] as const),
 ])
 
 const onPaper = historyOf([

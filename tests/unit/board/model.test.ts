@@ -80,7 +80,9 @@ describe('after any history', () => {
     always(({ before, command, events }) => {
       if (!events) return
       const [table = 1] = events.flatMap((event) => ('table' in event && event.table) || [])
-      const about = 'topicId' in command ? before.topics.get(command.topicId ?? '') : undefined
+      // The topic of `next-topic` is the one to start, which another table may have taken.
+      const about =
+        'topicId' in command && command.type !== 'next-topic' ? before.topics.get(command.topicId ?? '') : undefined
       const { current } = tableStateOf(before, about?.status === 'discussing' ? tableNumberOf(about) : table)
       expect(command).toMatchObject(aimsOf(command.type, { ...before, current }))
     })
