@@ -61,6 +61,7 @@ const texts = [
   ['on-no', 'no'],
   ['on-now', 'now'],
   ['enamel', 'ink'],
+  ...across(['cup-digits', 'cup-note'], ['cup-coffee']),
 ] as const
 
 // Edges of controls, focus rings, and meaningful marks. The icon of a notice has the color of its edge.
@@ -71,11 +72,25 @@ const shapes = [
   ['yes', 'yes-soft'],
   ['no', 'no-soft'],
   ['now-edge', 'now-soft'],
+  ...across(['cup-crema'], ['cup-coffee', 'cup-track']),
   ['on-rim', 'rim'],
 ] as const
 
 /** Decorative colors, which carry no information. */
-const ornaments = ['line', 'speckle', 'shade', 'coffee', 'now', 'notice-edge', 'notice-ground', 'paper']
+const ornaments = [
+  'line',
+  'speckle',
+  'shade',
+  'coffee',
+  'now',
+  'notice-edge',
+  'notice-ground',
+  'paper',
+  'cup-saucer',
+  'cup-edge',
+  'cup-inside',
+  'cup-shadow',
+]
 
 /** The tokens used in stylesheets and class names: for text, backgrounds, and edges or marks. */
 function tokensInUse(): Record<'text' | 'ground' | 'shape', Set<string>> {
