@@ -23,7 +23,7 @@ export type SimulatedCommand = WithoutId<BoardCommand>
 export const practiceModeratorId: Id = practiceIdOf(0)
 
 // Not translated: people's names.
-const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
+const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran']
 
 /** The simulated participants, in the order in which they joined. */
 export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at + 1))
@@ -33,6 +33,7 @@ const ladder = [20, 60, 60]
 /** Simulated people stop adding at this many topics on the board, and this many notes under a topic. */
 const maxTopics = 9
 const maxLines = 3
+const maxTopicsEach = 2
 
 type Note = readonly [LineKind, string]
 
@@ -183,8 +184,8 @@ function simulateTopicProposal(board: Board, id: Id, random: () => number): Simu
     laterTopics().filter(([title]) => !known.has(title)),
     random,
   )
-  const mine = [...board.topics.values()].some(({ authorId }) => authorId === id)
-  if (!topic || mine) return null
+  const mine = [...board.topics.values()].filter(({ authorId }) => authorId === id)
+  if (!topic || mine.length >= maxTopicsEach) return null
   const [title, details] = topic
   return { type: 'propose', title, details, ...(random() < 0.15 && { anonymous: true as const }) }
 }

@@ -47,6 +47,7 @@ const collected = () => goOn(newPracticeBoard('Mo', defaultBoard, start), 200, s
 
 it('starts with topics and early votes, the same on the server and in the browser', () => {
   const board = newPracticeBoard('Mo', defaultBoard, start)
+  expect(board.participants.size).toBe(8)
   expect(board.topics.size).toBe(5)
   expect(board.ballots.size).toBe(simulatedIds.length)
   expect(newPracticeBoard('Mo', defaultBoard, start)).toEqual(board)
@@ -85,6 +86,16 @@ describe('simulated participants', () => {
     } as const
     board = goOn(act(board, site, timeUp, due.at), 60, due.at)
     expect(board.rounds.get(due.timeboxId)?.thumbs.size).toBe(simulatedIds.length)
+  })
+
+  it('follow the moderator to the next topic, and don’t block its undo with their hands', () => {
+    const ready = moderate(collected(), { type: 'set-phase', phase: 'discussing' })
+    const [first = '', second = ''] = ready.topics.keys()
+    const before = goOn(moderate(ready, { type: 'start-topic', topicId: first }), 300, start)
+    const after = goOn(moderate(before, { type: 'next-topic', id: 'next', topicId: second }), 300, start)
+
+    expect([...after.lines.values()].map(({ topicId }) => topicId)).toContain(second)
+    expect(moderate(after, { type: 'undo', actId: 'next' }).participants).toEqual(before.participants)
   })
 
   it('add some takeaways to a closed board, rate it once, and do nothing after they are removed', () => {

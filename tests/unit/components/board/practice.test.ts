@@ -48,7 +48,7 @@ describe('a practice board', () => {
     const topicId = seen.view?.topics[0]?.id
     expect(await send({ type: 'start-topic', topicId })).toMatchObject({ kind: 'saved' })
     await vi.advanceTimersByTimeAsync(21_000)
-    expect(seen.view?.round).toMatchObject({ open: true, headCount: 13 })
+    expect(seen.view?.round).toMatchObject({ open: true, headCount: 8 })
     await vi.advanceTimersByTimeAsync(26_000)
     expect(seen.view?.acts.some(({ kind }) => kind.startsWith('vote-'))).toBe(true)
     const {
