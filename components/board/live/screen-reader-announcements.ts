@@ -68,10 +68,17 @@ function voteResetAnnouncement(before: BoardView, after: BoardView): string | nu
 
 function phaseAnnouncement(before: BoardView, after: BoardView): string {
   const words = phaseTexts()[after.phase]
-  if (before.phase !== 'voting' || after.phase === 'closed') return words
+  if (after.phase === 'closed') return asksForTakeaway(after) ? `${words} ${t('Add your takeaway.')}` : words
+  if (before.phase !== 'voting') return words
+
   return after.votesHidden
     ? `${words} ${t('Votes stay hidden until voting ends.')}`
     : `${t('Voting is over.')} ${words}`
+}
+
+/** False if nothing was discussed, as before the event, and for visitors, whose view names no people. */
+function asksForTakeaway({ topics, people, notesWithheld }: BoardView): boolean {
+  return people.length > 0 && !notesWithheld && topics.some(({ status }) => status === 'discussed')
 }
 
 function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, phase: now }: BoardView): string | null {
@@ -112,9 +119,15 @@ function comingOutcomeText(outcome: Outcome, view: BoardView): string {
       duration: durationText(nextExtensionSeconds(view)),
       seconds,
     })
-  return view.topics.some(({ status }) => status === 'open')
-    ? t('Next topic in {seconds, plural, one {# second} other {# seconds}}.', { seconds })
-    : t('Finish topic in {seconds, plural, one {# second} other {# seconds}}.', { seconds })
+  return t('This topic ends in {seconds, plural, one {# second} other {# seconds}}.', { seconds })
+}
+
+function thumbVoteOpenedText({ round, settings }: BoardView): string {
+  if (!round?.endsAt) return t('Time’s up. Another sip? Vote with your thumb.')
+
+  return t('Time’s up. Another sip? Vote with your thumb within {seconds, plural, one {# second} other {# seconds}}.', {
+    seconds: settings.romanVoteSeconds,
+  })
 }
 
 function currentTopicAnnouncement(before: BoardView, after: BoardView): string | null {
@@ -125,7 +138,7 @@ function currentTopicAnnouncement(before: BoardView, after: BoardView): string |
   if (!is) return was && after.phase !== 'closed' ? t('Done: {title}', { title: title(was.topicId) }) : null
   const length = durationText(is.timebox.lengthMs / 1000)
   if (is.topicId !== was?.topicId) return t('{duration} for: {title}', { duration: length, title: title(is.topicId) })
-  if (is.roundId && !was.roundId) return t('Time’s up. Another sip? Vote with your thumb.')
+  if (is.roundId && !was.roundId) return thumbVoteOpenedText(after)
   if (is.timebox.id !== was.timebox.id) return t('{duration} more.', { duration: length })
   const paused = is.timebox.endsAt === null
   if (paused === (was.timebox.endsAt === null)) return null

@@ -2,6 +2,7 @@ import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { durationText } from './labels-and-formatting.ts'
+import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
 export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
@@ -39,13 +40,13 @@ function whoDecidesText({ tables }: Pick<BoardView, 'tables'>): string {
 
 export function thumbVoteOutcomeText(
   outcome: Outcome,
-  view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
+  view: Pick<BoardView, 'current' | 'settings' | 'tables'>,
 ): string {
   switch (outcome) {
     case 'continue':
       return t('Another {duration}', { duration: durationText(nextExtensionSeconds(view)) })
     case 'move-on':
-      return endTopicButtonLabel(view)
+      return t('Moving on')
     case 'undecided':
       return view.tables ? t('Not enough votes, so the table decides') : t('Not enough votes, so the moderator decides')
   }
@@ -54,7 +55,7 @@ export function thumbVoteOutcomeText(
 /** The text for a closed thumb vote: its outcome, or "The moderator decides" if the countdown to it was stopped. */
 export function thumbVoteResultText(
   { outcome, actsAt }: Pick<RoundView, 'outcome' | 'actsAt'>,
-  view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
+  view: Pick<BoardView, 'current' | 'settings' | 'tables'>,
 ): string {
   const stopped = outcome !== 'undecided' && actsAt === null
   return outcome === null || stopped ? whoDecidesText(view) : thumbVoteOutcomeText(outcome, view)
@@ -64,6 +65,6 @@ export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'cur
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 
-export function endTopicButtonLabel({ topics }: Pick<BoardView, 'topics'>): string {
-  return topics.some(({ status }) => status === 'open') ? t('Next topic') : t('Finish topic')
+export function endTopicButtonLabel(view: Pick<BoardView, 'topics'>): string {
+  return topicsLeftToDiscussOf(view).length > 0 ? t('Next topic') : t('Finish topic')
 }

@@ -155,7 +155,7 @@ describe('the board store', () => {
     }
     expect(told.mock.calls.flat()).toEqual([
       'The discussion is starting. 5 minutes for: Tea',
-      'Time’s up. Another sip? Vote with your thumb.',
+      'Time’s up. Another sip? Vote with your thumb within 20 seconds.',
     ])
   })
 })

@@ -37,12 +37,12 @@ it("announces a topic's time, its pauses and its end; when the board closes, onl
   expect(told(tea, paused)).toBe('The timer is paused.')
   expect(told(paused, act(paused, by('mo'), { type: 'resume-timebox' }))).toBe('The timer is running again.')
   const up = votingOnTea(tea)
-  expect(told(tea, up)).toBe('Time’s up. Another sip? Vote with your thumb.')
+  expect(told(tea, up)).toBe('Time’s up. Another sip? Vote with your thumb within 20 seconds.')
   const end = tea.current?.timebox.endsAt ?? 0
   const on = act(up, by('mo'), { type: 'continue-topic', id: 'more' }, end + 1)
   expect(told(up, on)).toBe('3 minutes more.')
   expect(told(tea, act(tea, by('mo'), { type: 'finish-topic' }))).toBe('Done: Tea')
-  expect(told(tea, phase(tea, 'closed'))).toBe('The board is closed.')
+  expect(told(tea, phase(tea, 'closed'))).toBe('The board is closed. Add your takeaway.')
 })
 
 it('announces the result of a Roman vote once it is counted, and no single thumb', () => {
@@ -75,13 +75,32 @@ it('announces the result and when it takes effect, or that the moderator decides
   expect(told(counted, acted)).toBe('3 minutes more.')
 })
 
+it('promises no next topic when the thumbs say to move on', () => {
+  const voted = ['ana', 'bo'].reduce((on, who) => act(on, by(who), { type: 'thumb', value: 'down' }), votingOnTea())
+  const endsAt = noon + 320_000
+  const counted = act(voted, site, { type: 'round-up', roundId: 'box', endsAt }, endsAt)
+  expect(told(voted, counted)).toBe('Thumbs: 0 more time, 0 either, 2 move on. This topic ends in 5 seconds.')
+})
+
+it('names no seconds for a thumb vote without a time limit', () => {
+  const tea = discussingTea(withTopics(aBoard({ realThumbs: true })))
+  expect(told(tea, votingOnTea(tea))).toBe('Time’s up. Another sip? Vote with your thumb.')
+})
+
+it.each([false, true])('asks participants for a takeaway, but no visitor (Chatham House Rule: %s)', (chathamHouse) => {
+  const tea = discussingTea(withTopics(aBoard({ chathamHouse })))
+  const closed = phase(tea, 'closed')
+  expect(told(tea, closed)).toBe('The board is closed. Add your takeaway.')
+  expect(boardChangeAnnouncement(viewBoard(tea, 'public'), viewBoard(closed, 'public'))).toBe('The board is closed.')
+})
+
 it('announces who stands in as moderator, and when that ends; when the board closes, only that', () => {
   const tea = discussingTea()
   const stands: Board = { ...tea, deputy: { id: 'bo', at: noon } }
   expect(told(tea, stands)).toBe('\u2068Bo\u2069 is acting moderator.')
   const back = { ...stands, deputy: null }
   expect(told(stands, back)).toBe('There’s no acting moderator anymore.')
-  expect(told(stands, { ...phase(stands, 'closed'), deputy: null })).toBe('The board is closed.')
+  expect(told(stands, { ...phase(stands, 'closed'), deputy: null })).toBe('The board is closed. Add your takeaway.')
 })
 
 it('announces that votes were reset, if there were any, but not earlier resets', () => {

@@ -90,7 +90,7 @@ describe('the Roman vote on the stage', () => {
 
   it.each([
     [['up', 'up', 'down'], 'Another 3 minutes', '▲ 2 More time ▬ 0 Either ▼ 1 Move on'],
-    [['up', 'down'], 'Next topic', '▲ 1 More time ▬ 0 Either ▼ 1 Move on'],
+    [['up', 'down'], 'Moving on', '▲ 1 More time ▬ 0 Either ▼ 1 Move on'],
   ] as const)('shows the outcome, and when it takes effect: %s', (values, outcome, counts) => {
     const board = counted(...values)
     expect(words(board, 'ana', closed + seconds(2))).toContain(outcome)

@@ -124,7 +124,7 @@ it('says that a thumb vote has no time limit', () => {
 it('shows the result of a thumb vote, or that too few have voted', () => {
   const result = (values: ThumbValue[]) => wall(room.counted(room.thumbs(room.discussing(room.collecting()), values)))
   const movesOn = result([...Array(8).fill('down'), 'up', 'sideways'])
-  expect(wordsOf(movesOn)).toContain('Next topic 1 More time 1 Either 8 Move on 10 of 17 voted Happens in')
+  expect(wordsOf(movesOn)).toContain('Moving on 1 More time 1 Either 8 Move on 10 of 17 voted Happens in')
   expect(movesOn).toContain('wall-thumb-down won')
   const tooFew = result(['up', 'up', 'up'])
   expect(wordsOf(tooFew)).toContain(
