@@ -4,20 +4,41 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import type { Instant } from '#lib/board/model/state'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
+import {
+  isLongAfterClosing,
+  isTakeawayMissing,
+  shouldEndVoting,
+  stepBetweenTopicsOf,
+  unattendedTablesOf,
+} from './waits.ts'
 
 // What someone who isn't looking at the board needs to know, computed from its state and the server's time.
 
-/** What the viewer should do now: vote, decide whether the topic continues, or take their turn to speak. */
-export type Prompt = 'vote' | 'decide' | 'turn'
+const promptTexts = perLanguage(() => ({
+  vote: t('Vote now'),
+  decide: t('Decide now'),
+  turn: t('Your turn'),
+  startVoting: t('Start voting'),
+  discuss: t('Start the discussion'),
+  start: t('Start the next topic'),
+  close: t('Close the board'),
+  table: t('A table is waiting'),
+  takeaway: t('Add your takeaway'),
+}))
 
-/** `key` identifies one occasion, so that it causes one alert however often the state is checked. */
-export type DueAlert = { key: string; moment: AlertMoment }
+/** What the viewer should do now. */
+export type Prompt = keyof ReturnType<typeof promptTexts>
 
-const promptTexts = perLanguage(
-  (): Record<Prompt, string> => ({ vote: t('Vote now'), decide: t('Decide now'), turn: t('Your turn') }),
-)
+export type DueAlert = {
+  /** Identifies one occasion, so that it causes one alert however often the state is checked. */
+  key: string
+  moment: AlertMoment
+  /** The notification's text, if that isn't the current topic's title. */
+  about?: string
+}
 
 /** The topic's or the phase's timer, with its whole seconds left. Null if there is none. */
 export function timerOf({ view }: BoardState, now: Instant) {
@@ -36,13 +57,29 @@ const mustDecide = (state: BoardState) => mayRunDiscussion(state) && needsManual
 
 const mayVoteForTopics = ({ view, me }: BoardState) => view.phase === 'voting' && me !== null && !me.removed
 
-export function promptOf(state: BoardState): Prompt | null {
+/** `openedAt` is when the viewer opened the board. */
+export function promptOf(state: BoardState, now: Instant, openedAt: Instant): Prompt | null {
   const { view, me } = state
+  if (isTakeawayMissing(state, now) && !isLongAfterClosing(view, openedAt)) return 'takeaway'
   if (isThumbMissing(state)) return 'vote'
   if (mustDecide(state)) return 'decide'
   if (view.settings.realThumbs && view.current?.roundId && mayGiveThumb(state)) return 'vote'
   if (isSpeaker(state)) return 'turn'
+
+  const step = nextStepOf(state, now)
+  if (step) return step
+
   return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
+}
+
+/** The step that the board waits for, if it is the viewer's to take. */
+function nextStepOf(state: BoardState, now: Instant): Prompt | null {
+  const { view, me } = state
+  const isPhaseOver = me?.moderator && view.clock && view.clock.endsAt <= now
+  if (isPhaseOver) return view.phase === 'collecting' ? 'startVoting' : 'discuss'
+  if (shouldEndVoting(state)) return 'discuss'
+
+  return stepBetweenTopicsOf(state) ?? (unattendedTablesOf(state, now).length > 0 ? 'table' : null)
 }
 
 /** Which alert the viewer gets when a timer ends: to decide, to vote, or only that time is up (`zero`). */
@@ -55,33 +92,63 @@ function timeUpMomentOf(state: BoardState): AlertMoment {
 // Not translated: a key.
 const turnKeyOf = ({ view }: BoardState) => `turn ${view.current?.topicId}`
 
-/** The keys of occasions that are over and may come again: voting for topics, and a turn to speak on the current topic. */
+/** The keys of occasions that are over and may come again. */
 export function endedAlertKeysOf(state: BoardState): string[] {
-  return [...(state.view.phase === 'voting' ? [] : ['voting']), ...(isSpeaker(state) ? [] : [turnKeyOf(state)])]
+  const { phase, current, done } = state.view
+  const ended: string[] = []
+  if (phase !== 'voting') ended.push('voting')
+  if (phase !== 'voting' || done === 0) ended.push('discuss')
+  if (phase !== 'discussing' || current) ended.push('start', 'close')
+  if (phase !== 'closed') ended.push('takeaway')
+  if (!isSpeaker(state)) ended.push(turnKeyOf(state))
+  return ended
 }
 
+/** The alerts that apply now, with the most important one last. */
 export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
-  const { view } = state
-  const timer = timerOf(state, now)
   const due: DueAlert[] = []
   if (mayVoteForTopics(state)) due.push({ key: 'voting', moment: 'voting' })
-  if (timer && timer.endsAt !== null) {
-    // Passing infinity as the earlier time finds the alert that applies now, no matter when the last check ran.
-    const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
-    // The key includes the timer's length, so that added time brings new alerts.
-    const key = `${moment} ${timer.id} ${timer.lengthMs}`
-    if (moment) due.push({ key, moment: moment === 'zero' ? timeUpMomentOf(state) : moment })
-  }
-  if (view.round?.outcome === 'undecided' && mustDecide(state))
-    // Not translated: a key.
-    due.push({ key: `decide ${view.round.id}`, moment: 'decide' })
+  due.push(...timerAlertsOf(state, now), ...waitAlertsOf(state, now))
   if (isSpeaker(state)) due.push({ key: turnKeyOf(state), moment: 'turn' })
   return due
 }
 
+function timerAlertsOf(state: BoardState, now: Instant): DueAlert[] {
+  const timer = timerOf(state, now)
+  if (!timer || timer.endsAt === null) return []
+
+  // Passing infinity as the earlier time finds the alert that applies now, no matter when the last check ran.
+  const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
+  if (!moment) return []
+
+  // The key includes the timer's length, so that added time brings new alerts.
+  const key = `${moment} ${timer.id} ${timer.lengthMs}`
+  return [{ key, moment: moment === 'zero' ? timeUpMomentOf(state) : moment }]
+}
+
+function waitAlertsOf(state: BoardState, now: Instant): DueAlert[] {
+  const { view } = state
+  const due = unattendedTablesOf(state, now).map(
+    ({ number, since }): DueAlert => ({
+      // Not translated: a key.
+      key: `table ${number} ${since}`,
+      moment: 'table',
+      about: tableLabelOf(view, number),
+    }),
+  )
+
+  const step = stepBetweenTopicsOf(state)
+  if (step) due.push({ key: step, moment: step })
+  if (shouldEndVoting(state)) due.push({ key: 'discuss', moment: 'discuss' })
+  if (view.round?.open === false && mustDecide(state))
+    // Not translated: a key.
+    due.push({ key: `decide ${view.round.id}`, moment: 'decide' })
+  if (isTakeawayMissing(state, now) && !isLongAfterClosing(view, now)) due.push({ key: 'takeaway', moment: 'takeaway' })
+  return due
+}
+
 /** What goes before the tab's title, such as “Your turn · 3:12”. Empty if there is nothing to say. */
-export function tabStatusTextOf(state: BoardState, now: Instant): string {
-  const prompt = promptOf(state)
+export function tabStatusTextOf(state: BoardState, prompt: Prompt | null, now: Instant): string {
   const timer = timerOf(state, now)
   const hands = mayRunDiscussion(state) ? state.view.counts.hands : 0
   const time = timer && (timer.endsAt === null ? t('Paused') : formatMinutesSeconds(timer.seconds * 1000))

@@ -1,15 +1,35 @@
 import type { Prompt } from './due-alerts.ts'
 
+const exclamationMark = '<path d="M13.5 5h5l-1 15h-3zM13.5 23h5v5h-5z"/>'
+const playSign = '<path d="M10 6l16 10-16 10z"/>'
+
 const promptIcons: Record<Prompt, string> = {
   vote: '<path d="M16 6l10 18H6z"/>',
-  decide: '<path d="M13.5 5h5l-1 15h-3zM13.5 23h5v5h-5z"/>',
+  decide: exclamationMark,
   turn: '<path d="M6 8h20v13h-9l-6 6v-6H6z"/>',
+  startVoting: playSign,
+  discuss: playSign,
+  start: playSign,
+  close: '<path d="M8 8h16v16H8z"/>',
+  table: exclamationMark,
+  takeaway: '<path d="M6 26v-6L21 5l6 6-15 15z"/>',
 }
+
+/** The favicons drawn so far, by prompt or minutes left. */
+const favicons = new Map<Prompt | number, string>()
 
 /** The favicon as a data URL: a sign on orange if there is something to do, else the minutes left. Null for neither. */
 export function faviconOf(prompt: Prompt | null, secondsLeft: number | null): string | null {
   if (!prompt && secondsLeft === null) return null
+
   const minutes = Math.ceil((secondsLeft ?? 0) / 60)
+  const key = prompt ?? minutes
+  const favicon = favicons.get(key) ?? drawFavicon(prompt, minutes)
+  favicons.set(key, favicon)
+  return favicon
+}
+
+function drawFavicon(prompt: Prompt | null, minutes: number): string {
   const [background, color] = prompt || minutes === 0 ? ['#ffb020', '#0d162c'] : ['#1d3461', '#fff']
   const sign = prompt
     ? promptIcons[prompt]
@@ -21,6 +41,8 @@ export function faviconOf(prompt: Prompt | null, secondsLeft: number | null): st
 /** Returns a function that puts a text before the tab's title and replaces its favicon. `('', null)` restores both. */
 export function createTabStatus(): (text: string, favicon: string | null) => void {
   let prefix = ''
+  let shownFavicon: string | null = null
+  let links: HTMLLinkElement[] = []
   const originals = new Map<HTMLLinkElement, Pick<HTMLLinkElement, 'href' | 'type'>>()
 
   return (text, favicon) => {
@@ -29,8 +51,14 @@ export function createTabStatus(): (text: string, favicon: string | null) => voi
     prefix = text && `${text} · `
     if (document.title !== prefix + plain) document.title = prefix + plain
 
+    // Next may add or replace the links after this has run.
+    const hasSameLinks = links.length > 0 && links.every(({ isConnected }) => isConnected)
+    if (favicon === shownFavicon && hasSameLinks) return
+    shownFavicon = favicon
+
     // Changes all icons, since each browser chooses among them in its own way.
-    for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel="icon"]')) {
+    links = [...document.querySelectorAll<HTMLLinkElement>('link[rel="icon"]')]
+    for (const link of links) {
       const original = originals.get(link) ?? { type: link.type, href: link.href }
       originals.set(link, original)
       const wanted = favicon ? { type: 'image/svg+xml', href: favicon } : original

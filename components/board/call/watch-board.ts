@@ -1,12 +1,25 @@
 import type { AlertMoment } from '#components/board/live/alerts.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import type { Instant } from '#lib/board/model/state'
 import { dueAlertsOf, endedAlertKeysOf, promptOf, shareableTitleOf, tabStatusTextOf, timerOf } from './due-alerts.ts'
+import { isOwnChange } from './own-change.ts'
 import { faviconOf } from './tab-status.ts'
 
 type Outputs = { alert(moment: AlertMoment, about: string): void; show(text: string, favicon: string | null): void }
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8
+
+/** Whoever has just made the board wait knows that it does. */
+const silentAfterOwnPress: ReadonlySet<AlertMoment> = new Set([
+  'decide',
+  'discuss',
+  'start',
+  'close',
+  'table',
+  'takeaway',
+])
 
 /**
  * Keeps the tab's title and favicon up to date, and gives one alert for each occasion. It checks on each change of the
@@ -18,27 +31,41 @@ export function watchBoardForAlerts(
   { alert, show }: Outputs,
   alertsAtOnce: boolean,
 ): () => void {
+  const openedAt = clock.now()
+  let previous = store.get()
   let timer: ReturnType<typeof setTimeout> | undefined
   // Keys stay here while they aren't due, because a pause, an undo or a corrected clock can make them due again.
   const alerted = new Set(alertsAtOnce ? [] : dueAlertsOf(store.get(), clock.now()).map(({ key }) => key))
 
+  function alertIfDue(state: BoardState, now: Instant): void {
+    const fresh = dueAlertsOf(state, now).filter(({ key }) => !alerted.has(key))
+    for (const { key } of fresh) alerted.add(key)
+    for (const key of endedAlertKeysOf(state)) alerted.delete(key)
+
+    // A tab that has closed its stream has an outdated board, and another tab may be giving the alerts.
+    if (state.connectionState === 'asleep') return
+
+    const latest = fresh.findLast(({ moment }) => !(silentAfterOwnPress.has(moment) && isOwnChange(previous, state)))
+    if (latest) alert(latest.moment, latest.about ?? shareableTitleOf(state))
+  }
+
   function check(): void {
     const state = store.get()
     const now = clock.now()
-    const due = dueAlertsOf(state, now)
-    const latest = due.findLast(({ key }) => !alerted.has(key))
-    for (const { key } of due) alerted.add(key)
-    for (const key of endedAlertKeysOf(state)) alerted.delete(key)
-    // A tab that has closed its stream has an outdated board, and another tab may be giving the alerts.
-    if (state.connectionState === 'asleep') {
+    clearTimeout(timer)
+
+    alertIfDue(state, now)
+    previous = state
+
+    const prompt = promptOf(state, now, openedAt)
+    // A hidden tab closes its stream soon after the board closes, and should still ask for the takeaway.
+    if (state.connectionState === 'asleep' && prompt !== 'takeaway') {
       show('', null)
       return
     }
-    if (latest) alert(latest.moment, shareableTitleOf(state))
 
     const { seconds = null, endsAt = null } = timerOf(state, now) ?? {}
-    show(tabStatusTextOf(state, now), faviconOf(promptOf(state), seconds))
-    clearTimeout(timer)
+    show(tabStatusTextOf(state, prompt, now), faviconOf(prompt, seconds))
     if (seconds && endsAt !== null) timer = setTimeout(check, ((endsAt - now) % 1000) + tickDelayMs)
   }
 

@@ -6,6 +6,7 @@ import {
   alertKinds,
   isAlertEnabled,
   isAlertSupported,
+  isRefusedDespitePermission,
   playAlerts,
   setAlertEnabled,
 } from '#components/board/live/alerts.ts'
@@ -46,6 +47,12 @@ function alertUnsupportedText(alertKind: AlertKind): string {
     : alertTexts()[alertKind].cannot
 }
 
+function alertRefusedText(alertKind: AlertKind): string {
+  return isRefusedDespitePermission(alertKind)
+    ? alertTexts()[alertKind].cannot
+    : t('Your browser blocked this. Allow it in the browser’s settings for this site.')
+}
+
 export function TimerAlertSettingsForm(): ReactNode {
   const [on, setOn] = useState(() =>
     Object.fromEntries(alertKinds.map((alertKind) => [alertKind, isAlertEnabled(alertKind)])),
@@ -67,11 +74,7 @@ export function TimerAlertSettingsForm(): ReactNode {
             name={alertKind}
             label={alertTexts()[alertKind].label}
             hint={isAlertSupported(alertKind) ? alertTexts()[alertKind].hint : alertUnsupportedText(alertKind)}
-            errors={
-              refused === alertKind
-                ? [t('Your browser blocked this. Allow it in the browser’s settings for this site.')]
-                : []
-            }
+            errors={refused === alertKind ? [alertRefusedText(alertKind)] : []}
             disabled={!isAlertSupported(alertKind)}
             checked={on[alertKind] === true}
             onChange={(event) => void toggleAlert(alertKind, event.currentTarget.checked)}

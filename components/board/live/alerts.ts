@@ -12,6 +12,11 @@ const alertTitles = perLanguage(() => ({
   voting: t('Vote for topics now'),
   turn: t('Your turn to speak'),
   decide: t('More time, or next topic?'),
+  discuss: t('Everyone else is done voting'),
+  start: t('Start the next topic'),
+  close: t('No topics are left.'),
+  table: t('A table is waiting'),
+  takeaway: t('Add your takeaway'),
 }))
 
 export type AlertMoment = keyof ReturnType<typeof alertTitles>
@@ -74,13 +79,23 @@ export async function setAlertEnabled(alertKind: AlertKind, on: boolean): Promis
   return true
 }
 
+let hasTestNotificationFailed = false
+
 /** Asks for notification permission, then tests a notification: Chrome on Android has the API, but it throws. */
 async function requestNotificationPermission(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
-  return runIgnoringErrors(() =>
+
+  const isShown = runIgnoringErrors(() =>
     new Notification(t('We’ll let you know like this when it’s time to vote.'), notificationOptions).close(),
   )
+  hasTestNotificationFailed = !isShown
+  return isShown
+}
+
+/** Whether the user allowed this alert and it failed anyway, so that no setting of the browser would help. */
+export function isRefusedDespitePermission(alertKind: AlertKind): boolean {
+  return alertKind === 'notification' && hasTestNotificationFailed
 }
 
 /** Because all notifications have the same tag, each replaces the previous one. `renotify` alerts the user again. */
@@ -104,7 +119,7 @@ export function hasBackgroundAlerts(): boolean {
 /** Plays every enabled alert. A notification is shown only while another tab or app has the focus, or for a test. */
 export function playAlerts(moment: AlertMoment, about: string, isTest = false): void {
   const isOn = (kind: AlertKind) => isAlertEnabled(kind) && isAlertSupported(kind)
-  if (isOn('sound')) runIgnoringErrors(() => playChime(moment))
+  if (isOn('sound')) playChime(moment).catch(() => undefined)
   if (isOn('vibration')) runIgnoringErrors(() => navigator.vibrate(moment === 'minute' ? 200 : [200, 100, 200]))
   if (isOn('notification') && (isTest || document.visibilityState === 'hidden' || !document.hasFocus()))
     runIgnoringErrors(() => showNotification(alertTitles()[moment], about))
@@ -120,13 +135,21 @@ function showNotification(title: string, body: string): void {
 
 let audio: AudioContext | null = null
 
+/** A chime that can't start within this time is dropped. Otherwise all blocked chimes would sound at the next click. */
+const maxChimeDelayMs = 1_000
+
 /** Plays the chime: once at one minute left, and twice when there is something to do. */
-function playChime(moment: AlertMoment): void {
+async function playChime(moment: AlertMoment): Promise<void> {
   audio ??= new AudioContext()
-  const { currentTime } = audio
   overrideIphoneSilentMode()
-  void audio.resume()
-  for (const at of moment === 'minute' ? [0] : [0, 0.35]) playDing(audio, currentTime + at)
+
+  if (audio.state !== 'running') {
+    const askedAt = Date.now()
+    await audio.resume()
+    if (Date.now() - askedAt > maxChimeDelayMs) return
+  }
+
+  for (const at of moment === 'minute' ? [0] : [0, 0.35]) playDing(audio, audio.currentTime + at)
 }
 
 let audioSessionTimer: ReturnType<typeof setTimeout> | undefined

@@ -3,12 +3,16 @@ import {
   findTimerAlertDueBetween,
   hasBackgroundAlerts,
   isAlertEnabled,
+  isRefusedDespitePermission,
   playAlerts,
   setAlertEnabled,
   subscribeToAlertSettings,
 } from '#components/board/live/alerts.ts'
 
-afterEach(() => vi.unstubAllGlobals())
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.useRealTimers()
+})
 
 describe('the moments to notify someone', () => {
   it.each([
@@ -87,6 +91,7 @@ describe('signals', () => {
     aBrowser('denied')
     expect(await setAlertEnabled('notification', true)).toBe(false)
     expect(isAlertEnabled('notification')).toBe(false)
+    expect(isRefusedDespitePermission('notification')).toBe(false)
     vi.stubGlobal('localStorage', undefined)
     expect(isAlertEnabled('sound')).toBe(false)
     expect(await setAlertEnabled('sound', true)).toBe(false)
@@ -101,6 +106,7 @@ describe('signals in unusual browsers', () => {
     })
     expect(await setAlertEnabled('notification', true)).toBe(false)
     expect(isAlertEnabled('notification')).toBe(false)
+    expect(isRefusedDespitePermission('notification')).toBe(true)
     throws = false
     expect(await setAlertEnabled('notification', true)).toBe(true)
     throws = true
@@ -157,4 +163,36 @@ describe('a notification', () => {
     expect(window.focus).toHaveBeenCalledOnce()
     expect(made[0]?.close).toHaveBeenCalledOnce()
   })
+})
+
+it('drops the chimes that the browser blocked for over a second', async () => {
+  aBrowser('granted')
+  vi.useFakeTimers()
+  const click = Promise.withResolvers<void>()
+  const startTone = vi.fn()
+  vi.stubGlobal(
+    'AudioContext',
+    class {
+      currentTime = 0
+      resume = () => click.promise
+      createOscillator = () => ({ frequency: {}, connect: (next: unknown) => next, start: startTone, stop: vi.fn() })
+      createGain = () => ({
+        gain: { setValueAtTime: vi.fn(), exponentialRampToValueAtTime: vi.fn() },
+        connect: vi.fn(),
+      })
+    },
+  )
+  // The module keeps the audio context of an earlier test.
+  vi.resetModules()
+  const alerts = await import('#components/board/live/alerts.ts')
+  await alerts.setAlertEnabled('sound', true)
+
+  alerts.playAlerts('zero', 'Tea')
+  vi.advanceTimersByTime(1_001)
+  alerts.playAlerts('minute', 'Naps')
+  click.resolve()
+  await click.promise
+
+  // The two tones of one ding.
+  expect(startTone).toHaveBeenCalledTimes(2)
 })

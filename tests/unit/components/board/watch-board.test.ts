@@ -54,6 +54,8 @@ function aTab(first: Board, who = 'ana', alertsAtOnce = false) {
   return Object.assign(tab, { happen, stop, store, heartbeat: clock.tick })
 }
 
+const momentsOf = ({ alerts }: ReturnType<typeof aTab>) => alerts.map(([moment]) => moment)
+
 const timeUp = {
   type: 'time-up',
   timeboxId: 'box',
@@ -113,8 +115,6 @@ describe('the alerts of a timer', () => {
 })
 
 describe('an alert does not repeat', () => {
-  const momentsOf = ({ alerts }: ReturnType<typeof aTab>) => alerts.map(([moment]) => moment)
-
   it('when the clock is corrected just before the vote opens', () => {
     const tab = aTab(discussingTea())
     for (const ms of [0, -300, 0]) {
@@ -205,6 +205,151 @@ describe('the title and the favicon', () => {
     vi.setSystemTime(noon + minutes(5))
     tab.happen('site', timeUp)
     expect([tab.title, tab.alerts]).toEqual(['Time’s up', [['zero', 300]]])
+  })
+})
+
+/** Moves the tab's event to the next day. */
+function postpone({ store }: ReturnType<typeof aTab>): void {
+  const inHours = (hours: number) => new Date(noon + minutes(60 * hours)).toISOString()
+  const meeting = { title: 'Tea', startsAt: inHours(24), endsAt: inHours(25), hasTime: true, timeZone: 'UTC' }
+  store.setPresence({ present: 3, away: false, meeting })
+}
+
+describe('a board that waits', () => {
+  const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
+  const split = act(discussingTea(), by('mo'), { type: 'set-tables', count: 2 })
+  const boAt = (table: number) => act(split, by('bo'), { type: 'sit', table })
+
+  function afterMovingOn(board: Board, who: string) {
+    const endsAt = noon + seconds(320)
+    vi.setSystemTime(noon + minutes(5))
+    const tab = aTab(votingOnTea(board), who)
+    for (const voter of ['ana', 'bo']) tab.happen(voter, { type: 'thumb', value: 'down' })
+
+    vi.setSystemTime(endsAt)
+    tab.happen('site', { type: 'round-up', roundId: 'box', endsAt })
+    vi.advanceTimersByTime(seconds(5))
+    tab.happen('site', { type: 'outcome-due', roundId: 'box', actsAt: Date.now() })
+    tab.heartbeat()
+    return tab
+  }
+
+  it('asks only the moderator, once, to start a topic after the thumbs said to move on', () => {
+    expect(afterMovingOn(discussingTea(), 'mo')).toMatchObject({
+      title: 'Start the next topic',
+      favicon: expect.stringContaining('<path'),
+      alerts: [['start', 325]],
+    })
+    expect(afterMovingOn(discussingTea(), 'ana')).toMatchObject({ title: '', favicon: null, alerts: [] })
+  })
+
+  it('asks to close the board after the last topic, and to start one that is proposed then', () => {
+    const tab = afterMovingOn(act(discussingTea(), by('mo'), { type: 'hide', what: 'topic', targetId: 'naps' }), 'mo')
+    expect([tab.title, momentsOf(tab)]).toEqual(['Close the board', ['close']])
+
+    tab.happen('bo', { type: 'propose', title: 'Cats', details: '' })
+    expect([tab.title, momentsOf(tab)]).toEqual(['Start the next topic', ['close', 'start']])
+  })
+
+  it('gives no alert after the moderator’s own press or undo', () => {
+    const tab = aTab(discussingTea(), 'mo')
+    tab.happen('mo', { type: 'finish-topic' })
+    tab.happen('mo', { type: 'start-topic', id: 'start', topicId: 'naps' })
+    tab.happen('mo', { type: 'undo', actId: 'start' })
+    tab.heartbeat()
+    expect([tab.title, tab.alerts]).toEqual(['Start the next topic', []])
+  })
+
+  it('asks whoever runs a table, each time', () => {
+    const tab = aTab(boAt(2), 'bo')
+    tab.store.setRunsTable(2)
+    expect([tab.title, tab.alerts]).toEqual(['Start the next topic', []])
+
+    for (const id of ['first', 'second']) {
+      tab.happen('bo', { type: 'start-topic', id, topicId: 'naps', table: 2 })
+      tab.happen('mo', { type: 'undo', actId: id })
+    }
+    expect(momentsOf(tab)).toEqual(['start', 'start'])
+  })
+
+  it('asks to start the discussion when the others are done voting, once while people come and go', () => {
+    const tab = aTab(voting, 'mo')
+    tab.happen('ana', { type: 'set-done', done: true })
+    expect([tab.title, tab.alerts]).toEqual(['Vote now', []])
+
+    tab.happen('bo', { type: 'set-done', done: true })
+    for (const present of [4, 3]) tab.store.setPresence({ present, away: false })
+    tab.happen('mo', { type: 'set-done', done: true })
+    expect([tab.title, momentsOf(tab)]).toEqual(['Start the discussion', ['discuss']])
+  })
+
+  it('does not ask for that on the day before the event', () => {
+    const tab = aTab(voting, 'mo')
+    postpone(tab)
+    for (const voter of ['ana', 'bo']) tab.happen(voter, { type: 'set-done', done: true })
+    expect([tab.title, tab.alerts]).toEqual(['Vote now', []])
+  })
+
+  it.each([
+    ['Start voting', withTopics()],
+    ['Start the discussion', voting],
+  ])('says “%s” when the timer of the phase runs out', (title, board) => {
+    const tab = aTab(board, 'mo')
+    tab.happen('mo', { type: 'start-clock', seconds: 60 })
+    vi.advanceTimersByTime(seconds(61))
+    expect([tab.title, tab.alerts]).toEqual([title, [['zero', 60]]])
+  })
+
+  it('tells the moderator of another table that starts no topic for half a minute', () => {
+    const tab = aTab(boAt(2), 'mo')
+    vi.advanceTimersByTime(seconds(40) + 10)
+    expect([tab.title, tab.alerts, tab.about]).toEqual(['A table is waiting · 4:20', [['table', 30]], 'Table 2'])
+  })
+
+  it('tells the moderator of another table that leaves its vote undecided for half a minute', () => {
+    const started = act(boAt(1), by('mo'), { type: 'hide', what: 'topic', targetId: 'naps' })
+    vi.setSystemTime(noon + seconds(320))
+    const tab = aTab(votingOnTea(act(started, by('mo'), { type: 'sit', table: 2 })), 'mo')
+    tab.happen('site', { type: 'round-up', roundId: 'box', endsAt: Date.now() })
+    expect(tab.title).toBe('')
+
+    vi.advanceTimersByTime(seconds(30))
+    tab.heartbeat()
+    expect([tab.title, tab.alerts, tab.about]).toEqual(['A table is waiting', [['table', 350]], 'Table 1'])
+  })
+})
+
+describe('the closing round', () => {
+  const close = { type: 'set-phase', phase: 'closed' } as const
+
+  it('alerts once, and stays in the title until the takeaway is added, also without a stream', () => {
+    const tab = aTab(discussingTea())
+    tab.happen('mo', close)
+    vi.advanceTimersByTime(minutes(60))
+    tab.store.setConnectionState('asleep')
+    expect([tab.title, tab.favicon]).toEqual(['Add your takeaway', expect.stringContaining('<path')])
+
+    tab.store.setConnectionState('live')
+    tab.happen('ana', { type: 'set-takeaway', text: 'Brew longer' })
+    expect([tab.title, tab.favicon, tab.alerts]).toEqual(['', null, [['takeaway', 0]]])
+  })
+
+  it('gives the moderator who closed the board only the title', () => {
+    const tab = aTab(discussingTea(), 'mo')
+    tab.happen('mo', close)
+    expect([tab.title, tab.alerts]).toEqual(['Add your takeaway', []])
+  })
+
+  it('asks nothing of a tab that opens much later', () => {
+    vi.setSystemTime(noon + minutes(16))
+    expect(aTab(act(discussingTea(), by('mo'), close), 'ana', true)).toMatchObject({ title: '', alerts: [] })
+  })
+
+  it('asks nothing on a board that is closed before its event', () => {
+    const tab = aTab(discussingTea())
+    postpone(tab)
+    tab.happen('mo', close)
+    expect([tab.title, tab.alerts]).toEqual(['', []])
   })
 })
 

@@ -1,0 +1,79 @@
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
+import type { Instant } from '#lib/board/model/state'
+import { meetingHasOpened } from '#lib/board/rules/meeting-time'
+import { isClosingRoundOpen } from '#lib/board/view/takeaways'
+import type { BoardView, TableView } from '#lib/board/view/view'
+
+// The moments at which the board waits for the viewer.
+
+/** Only its own browser knows who runs a table. If a table waits for this long, probably no one does. */
+const unattendedTableMs = 30_000
+/** For this long after the board closed, people are probably still together. */
+const justClosedMs = 15 * 60_000
+
+/** What the viewer must do while their table has no topic: start one, or close the board. */
+export function stepBetweenTopicsOf(state: BoardState): 'start' | 'close' | null {
+  const { view, me, table, underway } = state
+  if (!underway || view.phase !== 'discussing' || view.current || !mayRunDiscussion(state)) return null
+
+  const isTableEmpty = view.tables?.[(table ?? 1) - 1]?.people === 0
+  if (topicsLeftToDiscussOf(view).length > 0) return isTableEmpty ? null : 'start'
+
+  const othersTalk = view.tables?.some(({ current }) => current)
+  return me?.moderator && !othersTalk && hasDiscussedTopic(view) ? 'close' : null
+}
+
+const hasDiscussedTopic = ({ topics }: BoardView) => topics.some(({ status }) => status === 'discussed')
+
+/** Whether the viewer moderates, and everyone else is done voting. A moderator may choose not to vote. */
+export function shouldEndVoting({ view, me, joined, present, underway }: BoardState): boolean {
+  if (!underway || view.phase !== 'voting' || !me?.moderator) return false
+
+  const others = joined ? present - 1 : present
+  const othersDone = me.done ? view.done - 1 : view.done
+  return othersDone > 0 && othersDone >= others
+}
+
+/** For a moderator: the other tables at which no one starts a topic or decides after a thumb vote. */
+export function unattendedTablesOf(
+  { view, me, table: own, underway }: BoardState,
+  now: Instant,
+): { number: number; since: Instant }[] {
+  if (!underway || !view.tables || view.phase !== 'discussing' || !me?.moderator) return []
+
+  const hasTopicsLeft = topicsLeftToDiscussOf(view).length > 0
+  return view.tables
+    .filter(({ number, people }) => number !== (own ?? 1) && people > 0)
+    .filter((table) => (table.current ? needsManualThumbDecision(table) : hasTopicsLeft))
+    .map((table) => ({ number: table.number, since: lastProgressAt(view, table) }))
+    .filter(({ since }) => now - since >= unattendedTableMs)
+}
+
+function lastProgressAt({ acts }: BoardView, { number, current, round }: TableView): Instant {
+  const act = acts.findLast(
+    ({ table, kind }) => table === number || kind === 'phase-discussing' || kind === 'set-tables',
+  )
+  const voteEndedAt = current && (round?.endsAt ?? current.timebox.endsAt)
+  return Math.max(act?.at ?? 0, voteEndedAt ?? 0)
+}
+
+export function isTakeawayMissing(state: BoardState, now: Instant): boolean {
+  const { view, me, joined, viewer } = state
+  if (!isClosingRoundOpen(view, now) || view.notesWithheld || wasClosedBeforeEvent(state)) return false
+
+  return (joined || viewer.checkedIn === true) && me?.removed === false && !me.takeaway
+}
+
+function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
+  if (!meeting || view.closedAt === null) return false
+
+  const metEarly = meetingHasOpened(meeting, view.closedAt) && hasDiscussedTopic(view)
+  return view.closedAt < Date.parse(meeting.startsAt) && !metEarly
+}
+
+export function isLongAfterClosing({ closedAt }: BoardView, time: Instant): boolean {
+  return closedAt !== null && time - closedAt > justClosedMs
+}
