@@ -90,3 +90,11 @@ test.describe('without JavaScript', () => {
     await expect(page.locator('html')).not.toHaveAttribute('data-theme')
   })
 })
+
+test('forced colors draw no background over the month of a date tile', async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' })
+  await page.goto(`/events/${(await monthlyMeeting(page.request)).slug}`)
+
+  const tile = page.locator('.date-tile').first()
+  expect(await tile.evaluate((element) => getComputedStyle(element, '::before').forcedColorAdjust)).toBe('none')
+})
