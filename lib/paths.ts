@@ -44,6 +44,9 @@ export function decodePathParam(text: string): string {
 /** The page with an event's messages or, for null, with the messages that belong to no event. */
 const messagesPath = (id: string | null) => (id ? `/organize/events/${encodePart(id)}/messages` : '/organize/messages')
 
+/** Makes a board focus its field for a new topic. */
+export const proposeFragment = '#propose'
+
 /** All URLs of the site, so that a renamed page causes a compile error instead of a dead link. */
 export const paths = {
   home: () => '/',
@@ -63,12 +66,15 @@ export const paths = {
   eventCalendar: (slug: string) => `/events/${encodePart(slug)}/calendar.ics`,
   eventPicture: (slug: string) => `/events/${encodePart(slug)}/picture.png`,
   board: (slug: string) => `/events/${encodePart(slug)}/board`,
+  proposeTopic: (slug: string) => `/events/${encodePart(slug)}/board${proposeFragment}`,
+  boardTopic: (slug: string, topicId: string) => `/events/${encodePart(slug)}/board#topic-${encodePart(topicId)}`,
   practiceBoard: () => '/practice',
   wallScreen: (slug: string) => `/events/${encodePart(slug)}/board/screen`,
   tableCards: (slug: string) => `/events/${encodePart(slug)}/board/tables`,
   findBoard: () => '/b',
   joinBoard: (code: string) => `/b/${encodePart(code)}`,
-  proposeIdea: (slug: string, idea: string) => `/events/${encodePart(slug)}/board?idea=${encodePart(idea)}`,
+  proposeIdea: (slug: string, idea: string) =>
+    `/events/${encodePart(slug)}/board?idea=${encodePart(idea)}${proposeFragment}`,
   allNotes: () => '/notes',
   notes: (slug: string) => `/notes/${encodePart(slug)}`,
   topic: (eventSlug: string, slug: string) => `/notes/${encodePart(eventSlug)}/${encodePart(slug)}`,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { paths } from '#lib/paths'
+import { paths, proposeFragment } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
 /** The board data that decides the link's label. Null until someone has opened the board. */
@@ -12,13 +12,25 @@ export type BoardState = {
   topics: readonly unknown[]
 } | null
 
+type BoardAction = 'propose' | 'join' | 'vote' | 'see'
+
+function mainActionOf(board: BoardState): BoardAction {
+  if (board === null) return 'propose'
+  if (board.live) return 'join'
+  if (board.stage === 'closed') return 'see'
+  if (board.voting && board.topics.length > 0) return 'vote'
+  return board.proposing ? 'propose' : 'see'
+}
+
 /** The label of every link to a board outside Organize. It says what people can do there now. */
 export function boardLinkLabel(board: BoardState): string {
-  if (board === null) return t('Propose a topic')
-  if (board.live) return t('Join the board')
-  if (board.stage === 'closed') return t('See the topics')
-  if (board.voting && board.topics.length > 0) return t('Vote on topics')
-  return board.proposing ? t('Propose a topic') : t('See the topics')
+  const labels = {
+    propose: t('Propose a topic'),
+    join: t('Join the board'),
+    vote: t('Vote on topics'),
+    see: t('See the topics'),
+  }
+  return labels[mainActionOf(board)]
 }
 
 type Props = {
@@ -32,8 +44,11 @@ type Props = {
 
 /** The link to an event’s board. Use it once per page. */
 export function BoardLink({ slug, board, variant, wide = false, path }: Props): ReactNode {
+  // Browsers keep the fragment when a seat's path redirects to the board.
+  const fragment = mainActionOf(board) === 'propose' ? proposeFragment : ''
+
   return (
-    <ButtonLink href={path ?? paths.board(slug)} plain={path !== undefined} variant={variant} wide={wide}>
+    <ButtonLink href={(path ?? paths.board(slug)) + fragment} plain={path !== undefined} variant={variant} wide={wide}>
       {boardLinkLabel(board)}
     </ButtonLink>
   )

@@ -56,7 +56,7 @@ export function TopicsSoFar({
   ]
   return (
     <Section title={title}>
-      <TopicStickyNotes topics={topics.slice(0, most)} waiting={earlier} />
+      <TopicStickyNotes slug={slug} isOver={over} topics={topics.slice(0, most)} waiting={earlier} />
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
         {boardLink}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>

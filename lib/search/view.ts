@@ -71,7 +71,7 @@ function searchResultHrefOf(
     case 'event':
       return paths.event(event)
     case 'topic':
-      if (address === null) return `${paths.board(event)}#topic-${id}`
+      if (address === null) return paths.boardTopic(event, id)
       // Right after an upgrade, a notes topic's slug (`address`) is still empty, so link to the notes instead.
       return address ? paths.topic(event, address) : paths.notes(event)
     case 'notes':

@@ -153,7 +153,7 @@ async function saveSeats() {
   await nina.phone.goto('/')
   await tally.expectOnPage(nina, nina.phone, 'going')
   await press(nina.phone, aboutTopics)
-  await expect(nina.phone).toHaveURL(/\/board$/)
+  await expect(nina.phone).toHaveURL(/\/board#propose$/)
   await expectToRead(nina.phone, `Thursday, February ${tonight('18:00').getUTCDate()}`)
   await press(nina.phone, 'Save a seat')
   await askForSeat(nina, nina.phone)

@@ -89,7 +89,7 @@ test.describe('without JavaScript', () => {
     await page.goto('/search?q=xylophone')
     await expect(main.getByRole('link', { name: 'consensus' })).toHaveAttribute('href', '/tags/consensus')
     const propose = main.getByRole('link', { name: 'Propose it as a topic' })
-    await expect(propose).toHaveAttribute('href', /\/board\?idea=xylophone$/)
+    await expect(propose).toHaveAttribute('href', /\/board\?idea=xylophone#propose$/)
   })
 
   test('the library is searched, and a type keeps the search', async ({ page }) => {

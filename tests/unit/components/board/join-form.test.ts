@@ -8,8 +8,8 @@ import { drawn } from './drawn.ts'
 
 it.each([
   ['no idea', '', '/events/may/board'],
-  ['an idea', 'Tea & time', '/events/may/board?idea=Tea%20%26%20time'],
-  ['half an emoji', '🍵'.slice(0, 1), '/events/may/board?idea=%EF%BF%BD'],
+  ['an idea', 'Tea & time', '/events/may/board?idea=Tea%20%26%20time#propose'],
+  ['half an emoji', '🍵'.slice(0, 1), '/events/may/board?idea=%EF%BF%BD#propose'],
   ['an idea that is too long for that', '茶'.repeat(40), '/events/may/board'],
 ])('leads back to the board after signing in, with %s', (_, idea, back) => {
   const form = drawn(withTopics(), null, createElement(JoinForm, { slug: 'may', idea }))
