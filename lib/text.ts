@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { translatedZodMessageOf } from '#lib/translation/zod-messages'
+import { maxQueryLength, tooLongMessage } from './text-length.ts'
 import { comma, hasRightToLeft, withAsciiSigns } from './unicode.ts'
 
 // Set here, because the schemas of all forms import this module.
@@ -117,11 +118,14 @@ export const optionalBoolean = z
   .union([z.boolean(), z.stringbool()], { error: tLater('Check the box or leave it blank.') })
   .optional()
 
-/** The text of a list's search field. Invalid input counts as empty. */
-export const searchText = z
+/** The whole text of a list's search field, to show it again. Invalid input counts as empty. */
+export const typedSearchText = z
   .string()
-  .transform((text) => truncateText(text.replaceAll('\u0000', '').toWellFormed().trim(), 100))
+  .transform((text) => text.replaceAll('\u0000', '').toWellFormed().trim())
   .catch('')
+
+/** The part of `typedSearchText` that is searched for. `ListSearchForm` says so if the text is longer. */
+export const searchText = typedSearchText.transform((text) => truncateText(text, maxQueryLength))
 
 /** A page number from a URL, from 1; an invalid value counts as 1. */
 export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
@@ -140,7 +144,7 @@ export function label(what: LazyText, max: number): z.ZodString {
     .overwrite((text) => withoutFormattingMarks(text.replace(/[\v\f\u0085]/g, ' ')))
     .trim()
     .normalize('NFC')
-    .max(max, { error: () => t('{field} can have up to {max} characters.', { field: what(), max }) })
+    .max(max, { error: () => tooLongMessage(what(), max) })
     .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: what() }) })
     .refine((text) => isStorable(text, control), { error: invalidCharacterError(what, control) })
     .refine((text) => withoutInvisibleCharacters(text) === text, {
@@ -162,7 +166,7 @@ export function prose(what: LazyText, max: number, lines: 'one' | 'many' = 'many
     })
     .trim()
     .normalize('NFC')
-    .max(max, { error: () => t('{field} can have up to {max} characters.', { field: what(), max }) })
+    .max(max, { error: () => tooLongMessage(what(), max) })
     .refine((text) => isStorable(text, refused), { error: invalidCharacterError(what, refused) })
 }
 

@@ -50,6 +50,7 @@ describe('the file tree', () => {
   it('keeps clock, random numbers and environment out of pure files', () => expect(all(check.impurities)).toEqual([]))
   it('queries the database only from server files in lib/', () => expect(all(check.strayQueries)).toEqual([]))
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
+  it('has no field that cuts pasted text', () => expect(all(check.maxLengthAttributes)).toEqual([]))
   it('has one style of imports', () => expect(all(check.otherImportStyles)).toEqual([]))
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
@@ -211,6 +212,8 @@ describe('the checks', () => {
     [check.comparedEnds, 'lib/events/store.ts', 'WHERE e."endsAt" > clock_timestamp()'],
     [check.comparedEnds, 'lib/events/store.ts', 'const where = { endsAt: { gt: now } }'],
     [check.guestNames, 'lib/events/store.ts', 'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"'],
+    [check.maxLengthAttributes, 'components/ui/a.tsx', '<input maxLength={60} />'],
+    [check.maxLengthAttributes, 'app/x/page.tsx', 'const props = { maxLength: 60 }'],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 

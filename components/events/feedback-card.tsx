@@ -71,7 +71,6 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
               hint={t('Organizers read it without your name.')}
               optional
               rows={3}
-              maxLength={1000}
               defaultValue={draft?.values.comment ?? comment ?? ''}
               errors={draft?.failure.fields?.comment}
             />

@@ -30,22 +30,16 @@ export function AddPersonForm({
     <form action={submit} className="group grid max-w-[28rem] gap-5">
       <ErrorSummary failure={failure} scope="field" />
       <UnsavedDraft who={who} name={draftName} answer={state} />
-      <TextInput {...field('name')} label={t('Their name')} autoComplete="off" maxLength={60} optional />
+      <TextInput {...field('name')} label={t('Their name')} autoComplete="off" optional />
       <TextInput {...field('email')} type="email" label={t('Their email')} autoComplete="off" required />
       <ConsentQuestion radioProps={(value) => ({ defaultChecked: typed.consent === value })} />
       <div className={hasError('message') ? undefined : 'group-has-[[type=radio][value=ask]:not(:checked)]:hidden'}>
-        <TextArea
-          {...field('message')}
-          label={t('Your message')}
-          hint={t('We add the button to confirm.')}
-          maxLength={1000}
-        />
+        <TextArea {...field('message')} label={t('Your message')} hint={t('We add the button to confirm.')} />
       </div>
       <TextInput
         {...field('source')}
         label={t('Where is their address from?')}
         hint={t('Our emails to them name it.')}
-        maxLength={100}
         required
       />
       <div>

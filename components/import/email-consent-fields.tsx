@@ -40,18 +40,16 @@ export function ConsentFields({
         label={t('Where is this list from?')}
         hint={t('Their emails name it, such as “Coffee Chat sign-up form”.')}
         required
-        maxLength={100}
         value={source}
         errors={errors?.source}
         onChange={({ target }) => onText({ source: target.value })}
       />
-      {consent === 'ask' ? (
+      {consent === 'ask' || errors?.message ? (
         <TextArea
           name="message"
           label={t('Your message')}
           hint={t('Say who you are. We add the button to confirm.')}
-          required
-          maxLength={1000}
+          required={consent === 'ask'}
           value={message}
           errors={errors?.message}
           onChange={({ target }) => onText({ message: target.value })}

@@ -5,10 +5,11 @@ import { setFieldValue, watchField } from '#components/editor/set-and-watch-fiel
 import { pictureTypes, usePictureUpload } from '#components/editor/use-picture-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
-import { type FieldProps, TextArea } from '#components/ui/field.tsx'
+import { type FieldProps, fieldId, HintAndErrors, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editing/rules'
-import { t } from '#lib/translation/t'
+import { maxPhotoAltLength, tooLongMessage } from '#lib/text-length'
+import { t, tIn } from '#lib/translation/t'
 
 type Photo = { url: string; alt: string }
 
@@ -53,14 +54,11 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
             {/* biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need */}
             <img src={`${url}?size=small`} alt="" className="size-20 rounded-field bg-rim-soft object-cover" />
             <div className="grid justify-items-start">
-              <input
-                dir="auto"
-                aria-label={t('What photo {number} shows', { number: at + 1 })}
-                placeholder={t('What it shows')}
-                maxLength={300}
-                value={alt}
-                onChange={({ target }) => change((all) => all.with(at, { url, alt: target.value }))}
-                className="input"
+              <PhotoDescription
+                id={fieldId(`photos.${at}.alt`, scope)}
+                number={at + 1}
+                alt={alt}
+                onChange={(typed) => change((all) => all.with(at, { url, alt: typed }))}
               />
               <Button
                 variant="quiet"
@@ -84,6 +82,29 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
           defaultValue={defaultValue}
         />
       </div>
+    </div>
+  )
+}
+
+type PhotoDescriptionProps = { id: string; number: number; alt: string; onChange: (alt: string) => void }
+
+function PhotoDescription({ id, number, alt, onChange }: PhotoDescriptionProps): ReactNode {
+  const isTooLong = alt.trim().length > maxPhotoAltLength
+  const errors = isTooLong ? [tooLongMessage(tIn('field', 'What a photo shows'), maxPhotoAltLength)] : []
+
+  return (
+    <div className="field w-full">
+      <input
+        id={id}
+        dir="auto"
+        aria-label={t('What photo {number} shows', { number })}
+        {...(isTooLong && { 'aria-invalid': true, 'aria-describedby': `${id}-error` })}
+        placeholder={t('What it shows')}
+        value={alt}
+        onChange={({ target }) => onChange(target.value)}
+        className="input"
+      />
+      <HintAndErrors id={id} errors={errors} />
     </div>
   )
 }

@@ -26,7 +26,6 @@ export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
           label={t('Their name')}
           hint={t('Only if they’re new here.')}
           autoComplete="off"
-          maxLength={60}
           optional
         />
         <div>

@@ -77,7 +77,6 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
           {...field('hosts')}
           label={t('Hosted by')}
           hint={t('Every event shows this. If empty, the community’s name.')}
-          maxLength={120}
           optional
         />
         <TextInput

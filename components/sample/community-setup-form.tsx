@@ -95,7 +95,6 @@ export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, ba
         {...field('tagline')}
         label={t('What you’re about')}
         hint={t('One sentence for your home page.')}
-        maxLength={200}
         optional
       />
       <TextInput

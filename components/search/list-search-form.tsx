@@ -1,10 +1,10 @@
 import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { Button } from '#components/ui/button.tsx'
-import { TextInput } from '#components/ui/field.tsx'
+import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
-import { maxQueryLength } from '#lib/search/rules-title-similarity'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
 import { t } from '#lib/translation/t'
 
 /**
@@ -18,7 +18,6 @@ export function ListSearchForm({
   action,
   otherFilters: kept = {},
   all,
-  maxLength: longest = maxQueryLength,
 }: {
   label: string
   typed: string
@@ -26,7 +25,6 @@ export function ListSearchForm({
   action: string
   otherFilters?: Readonly<Record<string, string>>
   all: string
-  maxLength?: number
 }): ReactNode {
   return (
     <search>
@@ -35,13 +33,14 @@ export function ListSearchForm({
           <input key={name} type="hidden" name={name} value={value} />
         ))}
         <div className="min-w-0 max-w-[28rem] flex-1">
-          <TextInput
+          <LimitedTextInput
             scope="filter"
             name="q"
             type="search"
             label={label}
-            defaultValue={typed.slice(0, longest)}
-            maxLength={longest}
+            defaultValue={typed}
+            limit={maxQueryLength}
+            tooLong={searchTooLongMessage()}
             errors={filter?.problem ? [filter.problem] : undefined}
           />
         </div>

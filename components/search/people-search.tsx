@@ -18,13 +18,15 @@ const filterLabels = perLanguage(
 
 type Props = {
   listQuery: PeopleQuery
+  /** The whole text of the search field. */
+  typed: string
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleFilter, number>
 }
 
 /** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
-export function PeopleSearch({ listQuery: { search, show, sort }, similar, counts }: Props): ReactNode {
+export function PeopleSearch({ listQuery: { search, show, sort }, typed, similar, counts }: Props): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
     label: filterLabels()[each],
@@ -36,12 +38,11 @@ export function PeopleSearch({ listQuery: { search, show, sort }, similar, count
     <>
       <ListSearchForm
         label={t('Search by name, email or tag')}
-        typed={search}
+        typed={typed}
         filter={{ similar, problem: null }}
         action={paths.organizePeople()}
         otherFilters={{ ...(show !== 'everybody' && { show }), ...(sort && { sort }) }}
         all={paths.organizePeople({ show: shown(show), sort })}
-        maxLength={100}
       />
       <FilterLinks label={t('Show')} links={links} />
     </>

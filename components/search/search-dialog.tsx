@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength } from '#lib/search/rules-title-similarity'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
 import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
@@ -17,7 +17,8 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const [typed, setTyped] = useState('')
   const [chosen, choose] = useState(-1)
-  const { found, similar } = useSuggestions(typed)
+  const lengthError = typed.length > maxQueryLength ? searchTooLongMessage() : ''
+  const { found, similar } = useSuggestions(lengthError ? '' : typed)
   const id = useId()
   const optionId = (at: number) => `${id}-${at}`
   useEffect(() => element.current?.showModal(), [])
@@ -49,6 +50,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
     >
       <form method="get" action={paths.search()} className="flex items-center gap-3">
         <input
+          ref={(field) => field?.setCustomValidity(lengthError)}
           name="q"
           type="text"
           role="combobox"
@@ -60,7 +62,6 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
           autoComplete="off"
           enterKeyHint="search"
           dir="auto"
-          maxLength={maxQueryLength}
           className="input min-w-0 flex-1"
           value={typed}
           onChange={({ target }) => {
@@ -84,6 +85,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
         ))}
       </div>
       <p role="status" className={count > 0 ? 'sr-only' : 'mt-3 text-fine text-muted empty:hidden'}>
+        {lengthError}
         {similar ? `${t('No exact match.')} ` : null}
         {found &&
           (count === 0

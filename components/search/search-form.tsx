@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { TextInput } from '#components/ui/field.tsx'
+import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { kinds } from '#lib/search/rules-searchable-kinds'
-import { maxQueryLength } from '#lib/search/rules-title-similarity'
 import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kind-filter'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
 
 const filters = perLanguage(() => [
@@ -27,7 +27,7 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
       <search>
         <form method="get" action={paths.search()} className="mb-6 flex items-start gap-3">
           <div className="min-w-0 flex-1">
-            <TextInput
+            <LimitedTextInput
               scope="search"
               name="q"
               type="search"
@@ -36,8 +36,9 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
                 'begin with a subject and a month instead; keep tag: and after:',
                 'Try paper from last spring, “at least once”, -word, tag:raft, after:2024.',
               )}
-              defaultValue={typed.slice(0, maxQueryLength)}
-              maxLength={maxQueryLength}
+              defaultValue={typed}
+              limit={maxQueryLength}
+              tooLong={searchTooLongMessage()}
               errors={error === null ? undefined : [error]}
             />
           </div>

@@ -37,7 +37,7 @@ function controlProps({ name, hint, errors, scope }: FieldProps): ControlProps {
   }
 }
 
-function HintAndErrors({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 'errors'>): ReactNode {
+export function HintAndErrors({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 'errors'>): ReactNode {
   return (
     <>
       {hint ? (

@@ -39,7 +39,7 @@ export function pictureMarkdown({ url, alt }: { url: string; alt: string }): str
 
 /** The stored pictures that a text embeds as `![alt](url)`, in order. */
 export function picturesIn(markdown: string): { url: string; alt: string }[] {
-  return [...markdown.matchAll(/!\[((?:[^\\[\]\n]|\\.){0,1000})\]\((\/pictures\/[\w-]{36})\)/g)]
+  return [...markdown.matchAll(/!\[([^\\[\]\n]*(?:\\.[^\\[\]\n]*)*)\]\((\/pictures\/[\w-]{36})\)/g)]
     .map(([, alt = '', url = '']) => ({ url, alt: alt.replace(/\\(.)/g, '$1') }))
     .filter(({ url }) => storedPictureUrl.test(url))
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { clearable, prose, revisionNumber, webAddress } from '#lib/text'
+import { maxPhotoAltLength } from '#lib/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
 export const maxPhotos = 24
@@ -10,7 +11,7 @@ const clearableField = <T extends z.ZodType>(schema: T) =>
 
 const photo = z.object({
   url: z.string().regex(storedPictureUrl, { error: tLater('That isn’t a picture on this site.') }),
-  alt: prose(tField('What a photo shows'), 300, 'one'),
+  alt: prose(tField('What a photo shows'), maxPhotoAltLength, 'one'),
 })
 
 const wholeNumberMessage = () => t('Enter a number, such as 12.')

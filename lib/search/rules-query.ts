@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
 import { t } from '#lib/translation/t'
 import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
 import {
@@ -7,7 +8,6 @@ import {
   scoredDateTokensOf,
   type TimeExpression,
 } from './rules-time-expressions.ts'
-import { maxQueryLength } from './rules-title-similarity.ts'
 import {
   acronymTokensOf,
   anyWordQuery,
@@ -197,12 +197,7 @@ function parseExactParts(parts: readonly SearchPart[]) {
 
 /** Parses words, "a phrase", -word, kind:paper, tag:raft, before:2024, after:2024-05. A closing quote is optional. */
 export function parseSearchQuery(text: string): Result<Query> {
-  if (text.length > maxQueryLength)
-    return fail(
-      'invalid',
-      'too-long',
-      t('That’s too long to search for. Use up to {max} characters.', { max: maxQueryLength }),
-    )
+  if (text.length > maxQueryLength) return fail('invalid', 'too-long', searchTooLongMessage())
 
   const parts = parseSearchParts(text)
   if (!parts.ok) return parts

@@ -14,9 +14,6 @@ export function isCommonWord(word: string): boolean {
   return stopWords.has(word)
 }
 
-/** The longest search, in characters. */
-export const maxQueryLength = 300
-
 /** The most characters of a text for which similar titles are looked up. Longer than any title, to allow pasting. */
 export const maxSimilarityInputLength = 300
 

@@ -70,6 +70,8 @@ test('an organizer writes notes with a link, pictures and a photo, and gets a re
   await (await chooser).setFiles({ ...file, buffer: Buffer.from('No picture') })
   await expect(page.getByText('table.png: We can’t read that file.')).toBeVisible()
   await page.getByLabel('Photos').setInputFiles([file, file])
+  await page.getByLabel('What photo 2 shows').fill('Our table. '.repeat(200))
+  await expect(page.getByLabel('What photo 2 shows')).toHaveAccessibleDescription(/up to 300 characters/)
   await page.getByLabel('What photo 2 shows').fill('Our table')
   await press(page, 'Remove photo 1')
   await page.getByLabel('Recording').fill('https://example.org/video')

@@ -43,6 +43,11 @@ export function dangerousHtml({ path, text }: Source): string[] {
   return /dangerouslySetInnerHTML|\.(?:inner|outer)HTML\b|insertAdjacentHTML/.test(text) ? [`${path}: raw HTML`] : []
 }
 
+/** Browsers cut pasted text at a field's `maxLength` without saying so. Keep the text, and say what is too long. */
+export function maxLengthAttributes({ path, text }: Source): string[] {
+  return /^(?:app|components)\//.test(path) && /\bmaxLength\b/i.test(text) ? [`${path}: maxLength`] : []
+}
+
 /** Barrel files hide where code is. */
 export function barrels({ path, text }: Source): string[] {
   return /^export \* from/m.test(text) ? [`${path}: export *`] : []

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { FindBoardForm } from '#components/board/find-board.tsx'
+import { FindBoardForm, maxTypedCodeLength } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -10,11 +10,13 @@ export const generateMetadata = (): Metadata => ({ title: t('Join a board'), rob
 
 export default async function FindBoardPage({ searchParams }: PageProps<'/b'>): Promise<ReactNode> {
   const { code } = await searchParams
-  if (typeof code === 'string' && code.trim()) redirect(paths.joinBoard(code.trim().slice(0, 40)))
+  const typed = typeof code === 'string' ? code.trim() : ''
+  if (typed && typed.length <= maxTypedCodeLength) redirect(paths.joinBoard(typed))
+
   return (
     <Page width="text">
       <PageHeader title={t('Join a board')} />
-      <FindBoardForm />
+      <FindBoardForm typed={typed} />
     </Page>
   )
 }

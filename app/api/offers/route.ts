@@ -16,7 +16,6 @@ export const POST = handleForm(
     name: 'offer',
     keepsDraftOnSuccess: true,
     back: (_params, { kind, side }) => (isOfferKind(kind) ? paths.getInvolvedAs(kind, { side }) : paths.getInvolved()),
-    long: ['help', 'about', 'links', 'accessibility'],
   },
   async ({ actor, body, address }) => {
     const limited = await limitEmailRequests(address)

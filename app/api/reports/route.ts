@@ -8,7 +8,7 @@ import { ok } from '#lib/result'
 /** Receives a report about a breach of the code of conduct. The sender needs no account. */
 export const POST = handleForm(
   sendReport,
-  { name: 'report', back: () => `${paths.conduct()}#report`, long: ['what'] },
+  { name: 'report', back: () => `${paths.conduct()}#report` },
   async ({ actor, address, body }) => {
     const limited = await limitConductReports(address)
     if (!limited.ok) return limited

@@ -22,6 +22,7 @@ import {
 import { getPeople } from '#lib/people/queries'
 import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { add } from './actions.ts'
 
@@ -55,7 +56,12 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         }
       />
       <AddOrganizer key={String(asked.at)} action={add} />
-      <PeopleSearch listQuery={listQuery} similar={people.value.similar} counts={counts} />
+      <PeopleSearch
+        listQuery={listQuery}
+        typed={typedSearchText.parse(asked.q)}
+        similar={people.value.similar}
+        counts={counts}
+      />
       {show === 'subscribers' || q ? (
         <UnconfirmedSubscribers asked={await getUnconfirmedImportedPeople(actor, q)} fromForms={q ? 0 : unconfirmed} />
       ) : null}

@@ -2,8 +2,9 @@ import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'r
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { WalkInInput } from '#lib/events/check-in/view'
-import { t } from '#lib/translation/t'
+import { maxWalkInNameLength, type WalkInInput } from '#lib/events/check-in/view'
+import { tooLongMessage } from '#lib/text-length'
+import { t, tIn } from '#lib/translation/t'
 
 /**
  * `at` is when hosts can start adding walk-in guests. `now` is true if the server rendered after that time. The first
@@ -31,15 +32,21 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
     return (
       <p className="text-muted">{t('From 2 hours before the start, you can add people who come without an RSVP.')}</p>
     )
+
+  // Checked here, because the form is cleared before the server answers, which may be much later when offline.
+  const isTooLong = (typed ?? missing).trim().length > maxWalkInNameLength
+
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault()
+    form.current?.querySelector('input')?.focus()
+    if (isTooLong) return
+
     const given = new FormData(event.currentTarget)
     const who = { name: String(given.get('name')).trim(), email: String(given.get('email')).trim() }
     setLast({ id: add(who), name: who.name })
     event.currentTarget.reset()
     setTyped(null)
     unfold(true)
-    form.current?.querySelector('input')?.focus()
   }
   return (
     <div className="grid gap-4">
@@ -76,8 +83,8 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
             label={t('Name')}
             autoComplete="off"
             required
-            maxLength={60}
             value={typed ?? missing}
+            errors={isTooLong ? [tooLongMessage(tIn('field', 'The name'), maxWalkInNameLength)] : undefined}
             onChange={(event) => setTyped(event.currentTarget.value)}
           />
           <TextInput

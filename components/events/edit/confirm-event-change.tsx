@@ -83,7 +83,6 @@ export function ConfirmChange({
           hint={invited ? t('Invited people without an RSVP won’t see this note.') : undefined}
           optional
           rows={2}
-          maxLength={1000}
           defaultValue={values.note}
           errors={failure?.fields?.note}
         />

@@ -39,6 +39,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
       (live.onlineSeats ? t('{count} online', { count: live.onlineSeats }) : t('unlimited online')),
   ]
   const isElsewhere = Boolean(typed.placeSeen) && live.place !== typed.placeSeen
+  const hasVenueError = hasError('directions', 'doorCode', 'photo')
   const directionParts = [
     live.directions && t('directions'),
     live.doorCode && t('door code'),
@@ -58,11 +59,11 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
           <WithRowFields fields={fields} />
         </div>
       </CollapsibleFields>
-      <div className="group-has-[option[value=online]:checked]/event:hidden">
+      <div className={hasVenueError ? undefined : 'group-has-[option[value=online]:checked]/event:hidden'}>
         <CollapsibleFields
           title={t('Getting there')}
           summary={isElsewhere ? t('Another place') : joinSummaryParts(directionParts)}
-          open={hasError('directions', 'doorCode', 'photo')}
+          open={hasVenueError}
         >
           <p className="field-hint">
             {isElsewhere
@@ -82,12 +83,11 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
             optional
             hint={t('Only people with a seat get it.')}
             autoComplete="off"
-            maxLength={60}
           />
           <PictureFields fields={fields} name="photo" label={t('Photo')} saved={photo} />
         </CollapsibleFields>
       </div>
-      <div className="group-has-[option[value=in-person]:checked]/event:hidden">
+      <div className={hasError('joinDetails') ? undefined : 'group-has-[option[value=in-person]:checked]/event:hidden'}>
         <CollapsibleFields
           title={t('Passcode or dial-in')}
           summary={live.joinDetails ? tIn('status', 'Set') : t('None')}

@@ -18,7 +18,7 @@ type Props = {
 }
 
 /** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */
-export function PictureFields({ fields: { field, typed }, name, label, saved, children }: Props): ReactNode {
+export function PictureFields({ fields: { field, typed, hasError }, name, label, saved, children }: Props): ReactNode {
   const [chosen, setChosen] = useState(false)
   const { scope, errors } = field(name)
   const uploaded = typed[`${name}Id`]
@@ -34,13 +34,12 @@ export function PictureFields({ fields: { field, typed }, name, label, saved, ch
         onChoose={setChosen}
       />
       <input type="hidden" name={`${name}Id`} value={uploaded ?? ''} readOnly />
-      <div className={saved || uploaded || chosen ? undefined : 'hidden noscript:block'}>
+      <div className={saved || uploaded || chosen || hasError(`${name}Alt`) ? undefined : 'hidden noscript:block'}>
         <TextInput
           {...field(`${name}Alt`)}
           label={name === 'cover' ? t('What the cover shows') : t('What the photo shows')}
           optional
           hint={t('For people who can’t see it.')}
-          maxLength={300}
         />
       </div>
       {saved || uploaded ? (

@@ -16,7 +16,6 @@ export function RsvpQuestionRows({ fields, slot = 1 }: { fields: EventFormFields
         <TextInput
           {...field(`questionText${slot}`)}
           label={t('Question {number}', { number: slot })}
-          maxLength={300}
           hint={typed[`questionText${slot}`] && t('Clear it to remove it.')}
         />
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">

@@ -25,19 +25,8 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
   const rows = (
     <>
       <fieldset aria-label={t('With {number}', { number: slot })} className="grid min-w-0 gap-3">
-        <TextInput
-          {...field('name')}
-          label={t('Name {number}', { number: slot })}
-          maxLength={withLimits.name}
-          autoComplete="off"
-        />
-        <TextInput
-          {...field('line')}
-          label={t('One line')}
-          optional
-          placeholder={t('Their talk, or how they help')}
-          maxLength={withLimits.line}
-        />
+        <TextInput {...field('name')} label={t('Name {number}', { number: slot })} autoComplete="off" />
+        <TextInput {...field('line')} label={t('One line')} optional placeholder={t('Their talk, or how they help')} />
         <TextInput
           {...field('url')}
           label={t('Website')}

@@ -31,12 +31,15 @@ const sortLabels = perLanguage(
 export function GuestFilter({
   eventId,
   listQuery: { search: q, show, sort },
+  typed,
   found: { similar, counts },
   past,
   addresses,
 }: {
   eventId: string
   listQuery: GuestListOptions
+  /** The whole text of the search field. */
+  typed: string
   found: GuestsPage
   past: boolean
   /** Whether the viewer sees email addresses. */
@@ -50,12 +53,11 @@ export function GuestFilter({
     <>
       <ListSearchForm
         label={addresses ? t('Search by name or email address') : t('Search by name')}
-        typed={q}
+        typed={typed}
         filter={{ similar, problem: null }}
         action={paths.organizeGuests(eventId)}
         otherFilters={Object.fromEntries(Object.entries(otherFilters).filter(([, value]) => value))}
         all={href({ q: '' })}
-        maxLength={100}
       />
       <FilterLinks
         label={t('Show')}

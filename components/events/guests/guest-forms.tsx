@@ -24,7 +24,7 @@ export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): 
     <form action={submit} className="grid max-w-[28rem] gap-4">
       <ErrorSummary failure={failure} scope="guest" />
       <input type="hidden" name="id" value={eventId} />
-      <TextInput {...field('name')} label={t('Name')} autoComplete="off" required maxLength={60} />
+      <TextInput {...field('name')} label={t('Name')} autoComplete="off" required />
       <TextInput
         {...field('email')}
         type="email"
@@ -72,14 +72,7 @@ export function RemoveGuestForm({ who, action, eventId, guest, declines, back }:
         {tRich('We’ll email {address}.', { address: <bdi>{guest.email}</bdi> })}
         {declines ? null : ` ${t('If they have a seat, it goes to the waitlist.')}`}
       </p>
-      <TextArea
-        {...field('reason')}
-        label={t('Reason')}
-        hint={t('It goes into the email.')}
-        optional
-        rows={3}
-        maxLength={1000}
-      />
+      <TextArea {...field('reason')} label={t('Reason')} hint={t('It goes into the email.')} optional rows={3} />
       <div className="flex flex-wrap gap-3">
         <SubmitButton variant="danger">{declines ? t('Decline RSVP') : t('Remove guest')}</SubmitButton>
         <ButtonLink href={back} variant="secondary">

@@ -40,7 +40,6 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
         label={t('Personal note')}
         hint={t('It opens the email. Markdown: **bold**, - for a list, [words](https://…) for a link.')}
         rows={3}
-        maxLength={1000}
         optional
       />
       <div className="flex flex-wrap gap-3">

@@ -55,7 +55,7 @@ export function MessageForm({
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="eventId" value={typed.eventId} readOnly />
       <input key={`revision-${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
-      <TextInput {...field('subject')} label={t('Subject')} maxLength={150} required />
+      <TextInput {...field('subject')} label={t('Subject')} required />
       <TextArea
         {...field('markdown')}
         label={t('Message')}

@@ -92,7 +92,6 @@ export function InvitationCard({
               name="name"
               label={t('Your name')}
               autoComplete="name"
-              maxLength={60}
               required
               defaultValue={draft?.values.name}
               errors={draft?.failure.fields?.name}

@@ -51,13 +51,7 @@ export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }:
       <summary>{t('Use another email address')}</summary>
       <form method="post" action={paths.api.rsvps(event.slug)} className="mt-3 grid gap-4">
         <input type="hidden" name="topic" value={known?.otherName ? topic : ''} />
-        <TextInput
-          {...field}
-          name="name"
-          label={t('Their name')}
-          maxLength={60}
-          defaultValue={known?.otherName ?? ''}
-        />
+        <TextInput {...field} name="name" label={t('Their name')} defaultValue={known?.otherName ?? ''} />
         <TextInput {...field} name="email" type="email" label={t('Their email address')} />
         <SubmitButton variant="secondary" wide>
           {t('Email them a link')}

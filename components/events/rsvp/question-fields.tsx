@@ -73,7 +73,7 @@ function QuestionField({ question, slot, saved, scope, draft }: QuestionFieldPro
     <>
       <input type="hidden" name={`question${slot}`} value={text} />
       {choices.length === 0 ? (
-        <TextInput {...field} maxLength={500} />
+        <TextInput {...field} />
       ) : (
         <Select {...field}>
           <option value="">{required ? t('Choose') : t('No answer')}</option>

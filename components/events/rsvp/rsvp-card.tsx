@@ -245,7 +245,7 @@ function MemberRsvp({
         <Checkbox
           scope="rsvp"
           name="subscribe"
-          defaultChecked={draft?.values.subscribe === 'true'}
+          defaultChecked={Boolean(draft?.values.subscribe)}
           label={t('Invite me to future events too')}
         />
       )}

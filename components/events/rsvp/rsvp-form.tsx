@@ -24,7 +24,6 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
           name="name"
           label={t('Your name')}
           autoComplete="name"
-          maxLength={60}
           required
           defaultValue={draft?.values.name}
           errors={fields?.name}
@@ -48,7 +47,6 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
           label={t('What should we talk about?')}
           optional
           hint={t('We’ll add it to the board, with your name unless the board hides names.')}
-          maxLength={140}
           defaultValue={draft?.values.topic}
           errors={fields?.topic}
         />

@@ -33,7 +33,6 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
           name="name"
           label={t('Your name')}
           autoComplete="name"
-          maxLength={60}
           required
           defaultValue={draft?.values.name ?? link.name}
           errors={fields?.name}
@@ -49,7 +48,6 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
               : t('We’ll add it to the board, with your name unless the board hides names.')
           }
           optional
-          maxLength={140}
           defaultValue={draft?.values.topic ?? link.topic}
           errors={fields?.topic}
         />

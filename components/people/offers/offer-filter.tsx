@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
+import { Checkbox, Select } from '#components/ui/field.tsx'
+import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { formatMonth } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { OfferListQuery } from '#lib/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
 import { offerFilters } from '#lib/people/offers/view-forms'
+import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
 
 const kindLabels = perLanguage(() => ({
@@ -68,14 +70,15 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
         <input type="hidden" name="state" value={state} />
         <input type="hidden" name="kind" value="host" />
         <div className="w-32">
-          <TextInput
+          <LimitedTextInput
             scope="room"
             name="people"
             label={t('People')}
             inputMode="numeric"
-            maxLength={6}
             autoComplete="off"
-            defaultValue={people ?? ''}
+            defaultValue={String(people ?? '')}
+            limit={String(maxRoomCapacity).length}
+            tooLong={roomTooLargeMessage()}
           />
         </div>
         <div className="w-48">

@@ -50,7 +50,6 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
         {...fieldProps('name')}
         label={t('Your name')}
         autoComplete="name"
-        maxLength={60}
         required
         defaultValue={ownDraft?.values.name ?? own?.name}
       />
@@ -78,12 +77,12 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
 type FieldState = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
 
 function OfferInput({ field, fieldProps }: { field: OfferField; fieldProps: FieldState }): ReactNode {
-  const { label, hint, long, count, day, checkbox: isCheckbox, optional = false, max } = field
+  const { label, hint, long, count, day, checkbox: isCheckbox, optional = false } = field
   if (isCheckbox) {
     const { defaultValue, ...same } = fieldProps
     return <Checkbox {...same} label={label} hint={hint} defaultChecked={defaultValue !== undefined} />
   }
-  const shared = { ...fieldProps, label, hint, optional, required: !optional, maxLength: max }
+  const shared = { ...fieldProps, label, hint, optional, required: !optional }
   if (day) return <TextInput {...shared} type="date" min="1900-01-01" max="2999-12-31" />
   if (long) return <TextArea {...shared} rows={4} />
   return <TextInput {...shared} autoComplete="off" {...(count && { inputMode: 'numeric' as const })} />

@@ -51,7 +51,7 @@ export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, actio
         <FormErrors failure={failure} scope="topic" />
         <input type="hidden" name="id" value={id} />
         <input type="hidden" name="seen" value={published ?? ''} />
-        <TextInput key={published} {...field('topic')} label={label} hint={hint} maxLength={210} autoComplete="off" />
+        <TextInput key={published} {...field('topic')} label={label} hint={hint} autoComplete="off" />
         <div className="flex flex-wrap gap-3">
           <SubmitButton name="intent" value="publish" variant="secondary">
             {published === null ? publish : save}

@@ -24,10 +24,9 @@ export function IncidentReportForm({ draft }: { draft: Draft }): ReactNode {
         label={t('What happened?')}
         hint={t('In your own words. You don’t need every detail.')}
         rows={7}
-        maxLength={4000}
         required
       />
-      <TextInput {...field('place')} label={t('Where and when')} optional maxLength={300} />
+      <TextInput {...field('place')} label={t('Where and when')} optional />
       <TextInput
         {...field('contact')}
         type="email"

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { emailAddress, id, label, optional } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
+import { maxWalkInNameLength } from './view.ts'
 
 /** `came` is a boolean in JSON, and text in a form. */
 export const checkInBody = z.object({
@@ -13,6 +14,6 @@ export const checkInForm = checkInBody.extend({ id })
 
 export const walkInBody = z.object({
   id: id.describe('An id made by the client, so that a retry adds no second guest.'),
-  name: label(tField('The name'), 60),
+  name: label(tField('The name'), maxWalkInNameLength),
   email: optional(emailAddress),
 })

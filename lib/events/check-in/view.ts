@@ -107,3 +107,5 @@ export function checkInButtonLabel({ came, state }: CheckInGuest, isOrganizer: b
   if (mayCheckIn(state, false)) return t('Check in')
   return mayCheckIn(state, isOrganizer) ? t('Let in') : null
 }
+
+export const maxWalkInNameLength = 60

@@ -18,7 +18,7 @@ import {
   unexpectedErrorResponse,
 } from './handle-json-route.ts'
 import { problemResponse } from './problem-response.ts'
-import { bodyKind, readBody } from './read-request-body.ts'
+import { bodyKind, defaultBodyLimit, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -28,15 +28,12 @@ export type FormSpec<P extends Schema> = {
   /** Builds the URL to return to if the form is rejected. `values` are its fields, truncated but not validated. */
   back: (params: SchemaOutput<P>, values: Record<string, string>) => string
   neverStore?: readonly string[]
-  /** The fields with long text, for which drafts have a higher length limit. */
-  long?: readonly string[]
   /** Keeps a draft of an accepted form too, so that “Check your email” can show the address and let people correct it. */
   keepsDraftOnSuccess?: true
 }
 
-// The length limits of a rejected form's values, in characters. `address` applies to values in the Location header, the
-// others to values in the draft.
-const maxLength = { address: 200, value: 300, long: 4_000 }
+/** The most characters of a rejected form's value that go into the Location header. */
+const maxLengthInUrl = 200
 
 export type FormCall<P extends Schema, B extends z.ZodType> = {
   actor: Actor
@@ -73,18 +70,27 @@ export function redirectOrJsonResponse(
   return new Response(JSON.stringify(json ?? {}), { status, headers })
 }
 
-/** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates, limited length. */
-const truncate = (text: string, limit: number) => text.slice(0, limit).replaceAll('\u0000', '').toWellFormed()
+/** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates. */
+const toStorable = (text: string) => text.replaceAll('\u0000', '').toWellFormed()
 
-function draftValuesOf<P extends Schema>(
-  spec: FormSpec<P> & { body: z.ZodType },
+/**
+ * The values for a form's draft. None is cut, so that people can shorten a long text themselves. A server action accepts
+ * far more than a form route does, so a value that would take the draft past a route's limit is left out.
+ */
+export function draftValuesOf(
+  spec: Pick<FormSpec<undefined>, 'neverStore'> & { body: z.ZodType },
   data: unknown,
 ): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(textValues(data))
-      .filter(([key]) => fieldNames(spec.body).has(key) && !spec.neverStore?.includes(key))
-      .map(([key, value]) => [key, truncate(value, spec.long?.includes(key) ? maxLength.long : maxLength.value)]),
-  )
+  const values: Record<string, string> = {}
+  let room = defaultBodyLimit
+
+  for (const [key, value] of Object.entries(textValues(data))) {
+    if (!fieldNames(spec.body).has(key) || spec.neverStore?.includes(key) || value.length > room) continue
+    values[key] = toStorable(value)
+    room -= value.length
+  }
+
+  return values
 }
 
 /**
@@ -101,7 +107,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
 ): Promise<Response> {
   const values = Object.fromEntries(Object.entries(textValues(data)).filter(([key]) => fieldNames(spec.body).has(key)))
   const short = Object.fromEntries(
-    Object.entries(values).map(([key, value]) => [key, truncate(value, maxLength.address)]),
+    Object.entries(values).map(([key, value]) => [key, toStorable(value.slice(0, maxLengthInUrl))]),
   )
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`

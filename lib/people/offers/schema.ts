@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { personName } from '#lib/people/person/schema'
 import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
+import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text-length'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
@@ -15,7 +16,10 @@ const requiredLine = (what: LazyText, max: number) =>
 const capacity = z
   .string({ error: tLater('The number is missing.') })
   .trim()
-  .regex(/^[1-9]\d{0,5}$/, { error: tLater('Enter the number of people as a whole number.') })
+  .regex(/^[1-9]\d{0,5}$/, {
+    error: ({ input }) =>
+      Number(input) > maxRoomCapacity ? roomTooLargeMessage() : t('Enter the number of people as a whole number.'),
+  })
   .describe('How many people fit in the room. A whole number, sent as a string like the other fields.')
 
 const day = z.iso.date({ error: tLater('Enter the date like 2027-03-31.') })
@@ -107,7 +111,7 @@ export const offerListQuery = z.object({
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
   /** These filters apply only to offered rooms: the number of people, the month (YYYY-MM), and step-free access. */
-  people: z.coerce.number().int().min(1).max(999_999).nullable().catch(null),
+  people: z.coerce.number().int().min(1).max(maxRoomCapacity).nullable().catch(null),
   month: z
     .string()
     .regex(/^\d{4}-(?:0[1-9]|1[0-2])$/)

@@ -19,7 +19,6 @@ export type OfferField = {
   /** Whether the field is a checkbox, which is stored as "yes" when checked. */
   checkbox?: true
   optional?: true
-  max?: number
 }
 
 /** The texts and fields of an offer's form. */
@@ -45,14 +44,12 @@ const offerForms = perLanguage(
           label: t('What would you like to help with?'),
           hint: t('Whatever you enjoy. “I don’t know yet” is fine, too.'),
           long: true,
-          max: 2000,
         },
         {
           name: 'when',
           label: t('When are you free?'),
           hint: t('Evenings, weekends, how often.'),
           optional: true,
-          max: 200,
         },
       ],
     },
@@ -64,20 +61,18 @@ const offerForms = perLanguage(
       button: tIn('verb', 'Offer to speak'),
       kindLabel: t('offer to speak'),
       fields: [
-        { name: 'topic', label: t('What’s it about?'), hint: t('A working title.'), max: 140 },
+        { name: 'topic', label: t('What’s it about?'), hint: t('A working title.') },
         {
           name: 'about',
           label: t('What should people take away?'),
           hint: t('Two or three sentences.'),
           long: true,
-          max: 2000,
         },
         {
           name: 'format',
           label: t('What format, and how long?'),
           hint: t('Five minutes to start a discussion, twenty with slides, a code walkthrough.'),
           optional: true,
-          max: 200,
         },
         {
           name: 'links',
@@ -85,7 +80,6 @@ const offerForms = perLanguage(
           hint: t('Slides, a post, an earlier talk. It’s fine to have none.'),
           long: true,
           optional: true,
-          max: 1000,
         },
       ],
     },
@@ -95,9 +89,9 @@ const offerForms = perLanguage(
       button: t('Offer a room'),
       kindLabel: t('offer to lend a room'),
       fields: [
-        { name: 'venue', label: t('Which room?'), hint: t('Its name, or whose it is.'), max: 140 },
-        { name: 'city', label: t('City'), max: 80 },
-        { name: 'capacity', label: t('How many people does it hold?'), count: true, max: 6 },
+        { name: 'venue', label: t('Which room?'), hint: t('Its name, or whose it is.') },
+        { name: 'city', label: t('City') },
+        { name: 'capacity', label: t('How many people does it hold?'), count: true },
         { name: 'stepFree', label: t('You can get in without steps'), checkbox: true, optional: true },
         { name: 'restroom', label: t('There’s an accessible restroom'), checkbox: true, optional: true },
         { name: 'hearingLoop', label: t('There’s a hearing loop'), checkbox: true, optional: true },
@@ -106,9 +100,8 @@ const offerForms = perLanguage(
           label: t('How accessible is it?'),
           hint: t('Elevator, door width, parking, who lets people in.'),
           long: true,
-          max: 1000,
         },
-        { name: 'dates', label: t('When is it free?'), hint: t('Days and hours.'), max: 300 },
+        { name: 'dates', label: t('When is it free?'), hint: t('Days and hours.') },
         { name: 'from', label: t('Free from'), hint: t('Leave blank if it’s free now.'), day: true, optional: true },
         { name: 'until', label: t('Free until'), hint: t('Leave blank if there’s no end.'), day: true, optional: true },
         {
@@ -116,7 +109,6 @@ const offerForms = perLanguage(
           label: t('What A/V equipment is there?'),
           hint: t('Screen, speakers, microphone, Wi-Fi.'),
           optional: true,
-          max: 300,
         },
       ],
     },
@@ -134,14 +126,12 @@ const talkRequestForm = perLanguage(
         name: 'topic',
         label: t('What would you like to learn?'),
         hint: t('A few words, like the title of a talk.'),
-        max: 140,
       },
       {
         name: 'about',
         label: t('What would you like to know about it?'),
         hint: t('A sentence or two helps us find the right person.'),
         long: true,
-        max: 2000,
       },
     ],
   }),

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
-import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
+import { hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
 import { entryKindOrder } from './view-library-page.ts'
@@ -16,17 +16,21 @@ const normalizeUrlInput = (value: unknown) =>
   (typeof value === 'string' && value.length < 10_000 && asWebUrl(value.trim())) || value
 
 /** Parses a library page's sources, one per line: a label, followed by a URL if the source has one. */
-const sourceLines = prose(tField('The sources'), 4000).transform((text) =>
-  linesOf(text).map((line) => {
-    const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
-    const url = webAddress.safeParse(normalizeUrlInput(last))
-    if (!url.success) return { label: truncateText(line, 200), url: null }
-    return {
-      label: truncateText(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
-      url: url.data,
-    }
-  }),
-)
+const sourceLines = prose(tField('The sources'), 4000)
+  .transform((text) =>
+    linesOf(text).map((line) => {
+      const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
+      const url = webAddress.safeParse(normalizeUrlInput(last))
+      if (!url.success) return { label: line, url: null }
+      return {
+        label: words.replace(/[:|-]\s*$/, '').trim() || new URL(url.data).hostname,
+        url: url.data,
+      }
+    }),
+  )
+  .refine((sources) => sources.every((source) => source.label.length <= 200), {
+    error: tLater('A source can have up to 200 characters, plus its link.'),
+  })
 
 /** Parses a library page's discussion questions, one per line. Each must be short enough for a topic's title. */
 const ideaLines = prose(tField('The questions'), 4000)

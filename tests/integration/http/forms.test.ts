@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { readCookielessDraft, readDraft, saveFormDraft } from '#lib/http/form-drafts'
 import { operation } from '#lib/http/handler/api-operation'
-import { type FormResult, handleForm } from '#lib/http/handler/handle-form'
+import { draftValuesOf, type FormResult, handleForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
@@ -21,10 +21,8 @@ const usual = { path: '/api/x', method: 'POST', tag: 'a', summary: 'b', body, an
 const taking = operation({ ...usual, form: true })
 
 const form = (work: (name: string) => Promise<Result<FormResult>>) =>
-  handleForm(
-    taking,
-    { name: 'a-form', back: () => '/somewhere#form', neverStore: ['code'], long: ['topic'] },
-    ({ body: { name } }) => work(name),
+  handleForm(taking, { name: 'a-form', back: () => '/somewhere#form', neverStore: ['code'] }, ({ body: { name } }) =>
+    work(name),
   )
 
 /** Calls a route as our own server would. */
@@ -127,13 +125,18 @@ it('sends Retry-After', async () => {
   expect([answer.status, answer.headers.get('retry-after')]).toEqual([429, '8'])
 })
 
-it("stores only a refused form's own fields, with limited length", async () => {
+it("stores only a refused form's own fields, each with its whole text", async () => {
   const junk = Array.from({ length: 500 }, (_, at) => `k${at}=v`).join('&')
   const answer = await call(refused, { text: `name=Ana&${junk}&code=1&topic=${'t'.repeat(9_000)}` })
   const draft = await readDraft(browserIn(answer), 'a-form', draftIn(answer))
-  expect(draft?.values).toEqual({ name: 'Ana', topic: 't'.repeat(4_000) })
+  expect(draft?.values).toEqual({ name: 'Ana', topic: 't'.repeat(9_000) })
   const long = await call(done, { text: `name=${'n'.repeat(9_000)}` })
-  expect((await readDraft(browserIn(long), 'a-form', draftIn(long)))?.values).toEqual({ name: 'n'.repeat(300) })
+  expect((await readDraft(browserIn(long), 'a-form', draftIn(long)))?.values).toEqual({ name: 'n'.repeat(9_000) })
+})
+
+it('stores no more from a server action than a form route accepts', () => {
+  const long = 'x'.repeat(40_000)
+  expect(draftValuesOf({ body }, { name: long, topic: long, code: '1' })).toEqual({ name: long, code: '1' })
 })
 
 it('keeps the latest twenty drafts per browser, and no expired ones', async () => {

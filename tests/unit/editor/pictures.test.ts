@@ -42,3 +42,8 @@ it('reads back any description that it has written', () => {
     }),
   )
 })
+
+it('keeps a picture whose description is too long to save', () => {
+  const picture = { url, alt: 'Our [long] table. '.repeat(500) }
+  expect(picturesIn(pictureMarkdown(picture))).toEqual([picture])
+})

@@ -64,17 +64,15 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
             hint={t('Six digits')}
             inputMode="numeric"
             autoComplete="one-time-code"
-            maxLength={12}
             required
             className="font-mono"
             errors={draft?.failure.fields?.code}
           />
-          {draft?.failure.code === 'name-needed' ? (
+          {draft && (draft.failure.code === 'name-needed' || 'name' in draft.values) ? (
             <TextInput
               name="name"
               label={t('Your name')}
               autoComplete="name"
-              maxLength={60}
               required
               defaultValue={draft.values.name}
               errors={draft.failure.fields?.name}

@@ -4,7 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/organize/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/edit/commands'
@@ -15,8 +15,10 @@ import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/event
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import type { SeatChoices } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
-import { currentBrowserHash } from '#lib/http/current-request'
+import { currentActor, currentBrowserHash } from '#lib/http/current-request'
 import { saveFormDraft } from '#lib/http/form-drafts'
+import { draftValuesOf } from '#lib/http/handler/handle-form'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
@@ -24,9 +26,9 @@ import type { Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
 import { id, optional, optionalBoolean } from '#lib/text'
 
+const eventFields = z.object({ eventId: id, slug: storedSlug })
+
 const rsvpForm = z.object({
-  eventId: id,
-  slug: storedSlug,
   mode: z.enum(seatModes).optional(),
   plusOnes: plusOnes.optional(),
   ...answers,
@@ -63,10 +65,19 @@ async function runRsvpCommand(
   choice: 'yes' | 'no',
   command: (actor: Actor, eventId: string, input: SeatChoices) => Promise<Result<unknown>>,
 ): Promise<never> {
-  const read = rsvpForm.safeParse(Object.fromEntries(form))
-  if (!read.success) redirect(paths.events())
-  const { eventId, slug, subscribe, series, ...input } = read.data
+  const typed = formValues(form)
+  const event = eventFields.safeParse(typed)
+  if (!event.success) redirect(paths.events())
+  const { eventId, slug } = event.data
+
+  // Checked first, because only members are rate-limited here, and a refused form stores a draft.
+  if ((await currentActor()).kind !== 'member') redirect(paths.signIn(paths.event(slug)))
+
   const done = await runAction(async (actor) => {
+    const read = parse(rsvpForm, typed)
+    if (!read.ok) return read
+
+    const { subscribe, series, ...input } = read.value
     const answered = await command(actor, eventId, input)
     const counted = answered.ok && series ? await setOwnRegularStatus(actor, series, 'on') : answered
     return counted.ok && subscribe ? setOwnSubscription(actor, 'on', 'rsvp') : counted
@@ -74,8 +85,8 @@ async function runRsvpCommand(
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
   const browser = await currentBrowserHash()
   if (!done.ok && done.failure.kind === 'invalid' && browser) {
-    // The input is invalid if the event's RSVP options changed while the form was open. Show the form again.
-    const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
+    // An answer is too long, or the event's RSVP options changed while the form was open. Show the form again.
+    const values = draftValuesOf({ body: rsvpForm }, typed)
     redirect(
       `${paths.event(slug)}?draft=${await saveFormDraft(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
     )

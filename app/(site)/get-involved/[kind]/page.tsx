@@ -57,5 +57,5 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
 }
 
 function talkTopicFromSearchParam(given: string | string[] | undefined): string | undefined {
-  return typeof given === 'string' ? given.slice(0, 140) : undefined
+  return typeof given === 'string' ? given : undefined
 }

@@ -1,6 +1,5 @@
 import { answerInvitation } from '#lib/events/invitations/api'
 import { invitationCookiesFor, rsvpByInvitation } from '#lib/events/rsvp/invitation'
-import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 import { paths } from '#lib/paths'
@@ -8,7 +7,7 @@ import { ok } from '#lib/result'
 
 export const POST = handleForm(
   answerInvitation,
-  { name: 'invitation', back: ({ token }) => paths.invitation(token), long: Object.keys(answers) },
+  { name: 'invitation', back: ({ token }) => paths.invitation(token) },
   async ({ actor, params, body }) => {
     const done = await rsvpByInvitation(actor, params.token, body)
     if (!done.ok) return done

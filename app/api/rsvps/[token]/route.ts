@@ -3,7 +3,6 @@ import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { actByLink } from '#lib/events/pages/api'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link-actions'
-import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
@@ -11,7 +10,7 @@ import { ok } from '#lib/result'
 /** Confirms, changes, cancels or restores an RSVP, using the token from an RSVP email. */
 export const POST = handleForm(
   actByLink,
-  { name: 'rsvp-link', back: ({ token }) => paths.rsvp(token), long: ['topic', ...Object.keys(answers)] },
+  { name: 'rsvp-link', back: ({ token }) => paths.rsvp(token) },
   async ({ actor, params, body, request }) => {
     const userAgent = request.headers.get('user-agent') ?? ''
     const done = await runRsvpLinkAction(actor, params.token, body, { userAgent, topics: guestTopics })

@@ -49,7 +49,6 @@ export default async function SignInLinkPage({
               label={t('Your name')}
               hint={t('Others here see this name.')}
               autoComplete="name"
-              maxLength={60}
               required
               defaultValue={(draft ?? offered)?.values.name}
               errors={draft?.failure.fields?.name}

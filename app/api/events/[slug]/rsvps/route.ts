@@ -1,6 +1,5 @@
 import { askForSeat } from '#lib/events/pages/api'
 import { requestRsvp } from '#lib/events/rsvp/commands'
-import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
@@ -16,7 +15,6 @@ export const POST = handleForm(
     name: 'rsvp',
     keepsDraftOnSuccess: true,
     back: ({ slug }) => paths.event(slug),
-    long: ['topic', ...Object.keys(answers)],
   },
   async ({ actor, params, body, address }) => {
     const limited = await limitEmailRequests(address)

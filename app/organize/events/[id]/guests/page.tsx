@@ -20,6 +20,7 @@ import { guestDisplayName } from '#lib/events/guests/view'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { paths } from '#lib/paths'
+import { typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { add, approve, decline, remove, seat } from './actions.ts'
 
@@ -86,7 +87,14 @@ export default async function GuestsPage({
         <EmptyState>{emptyGuestListText(event.status, past)}</EmptyState>
       ) : (
         <>
-          <GuestFilter eventId={id} listQuery={listQuery} found={guests} past={past} addresses={addresses} />
+          <GuestFilter
+            eventId={id}
+            listQuery={listQuery}
+            typed={typedSearchText.parse(asked.q)}
+            found={guests}
+            past={past}
+            addresses={addresses}
+          />
           <GuestTable
             eventId={id}
             found={guests}

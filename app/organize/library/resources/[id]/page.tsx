@@ -18,7 +18,7 @@ import { mayEditLibrary } from '#lib/resources/library/policy'
 import { getResourceForEditor } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
 import { lookUpUrlForSuggestionForm } from '#lib/resources/suggestions/suggestions'
-import { searchText } from '#lib/text'
+import { searchText, typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 
@@ -32,7 +32,7 @@ export default async function EditResourcePage({
   const actor = await requireMember(paths.organizeResource(id))
   if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const asked = await searchParams
-  if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
+  if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} title={typedSearchText.parse(asked.title)} />
   const resource = await getResourceForEditor(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
@@ -60,7 +60,7 @@ export default async function EditResourcePage({
       <Section id="merge" title={t('Is it a duplicate?')}>
         <ListSearchForm
           label={t('Find the other one')}
-          typed={like}
+          typed={typedSearchText.parse(asked.q) || like}
           filter={null}
           action={`${paths.organizeResource(id)}#merge`}
           all={paths.organizeResource(id)}

@@ -1,0 +1,36 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import type { z } from 'zod'
+import { ListSearchForm } from '#components/search/list-search-form.tsx'
+import { choicesBody } from '#lib/events/changes/schema'
+import { coverAndVenueBody } from '#lib/events/changes/schema-cover-venue'
+import { walkInBody } from '#lib/events/check-in/schema'
+import { withRowInput } from '#lib/events/schema-with'
+import { offerBody } from '#lib/people/offers/schema'
+import { signInCodeBody } from '#lib/people/person/schema'
+import { entryBody } from '#lib/resources/library/schema'
+
+const pasted = '1'.repeat(3_000)
+
+it.each<[string, string, z.ZodType]>([
+  ['note', 'The note can have up to 1000 characters.', choicesBody],
+  ['doorCode', 'The door code can have up to 60 characters.', coverAndVenueBody],
+  ['coverAlt', 'The description can have up to 300 characters.', coverAndVenueBody],
+  ['name', 'The name can have up to 60 characters.', walkInBody],
+  ['line', 'The line can have up to 160 characters.', withRowInput],
+  ['code', 'The code has 6 digits.', signInCodeBody],
+  ['capacity', 'Enter a number up to 999,999.', offerBody],
+  ['sources', 'A source can have up to 200 characters, plus its link.', entryBody],
+])('refuses too much text in %s: %s', (field, message, schema) => {
+  const { error } = schema.safeParse({ kind: 'host', [field]: pasted })
+  expect(error?.issues.filter(({ path }) => path[0] === field)).toMatchObject([{ message }])
+})
+
+it('keeps a search of a list that is too long, and says so', () => {
+  const props = { label: 'Search', typed: pasted, filter: null, action: '/', all: '/' }
+  const html = renderToStaticMarkup(createElement(ListSearchForm, props))
+
+  expect(html).toContain(`value="${pasted}"`)
+  expect(html).toContain('Use up to 300 characters.')
+})
