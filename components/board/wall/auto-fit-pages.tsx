@@ -10,7 +10,8 @@ type Props = { heading?: ReactNode; className?: string; children: ReactNode }
 
 /**
  * Fits text into its box by shrinking the font from `--largest` down to `--smallest`. If it still overflows, it is
- * split into pages that are shown in turn. All pages stay in the DOM for screen readers.
+ * split into pages that are shown in turn. All pages stay in the DOM for screen readers. Fitting takes up to eight
+ * layouts, so changes inside an element with `data-fixed-size` skip it.
  */
 export function AutoFitPages(props: Props): ReactNode {
   return <FittedPages {...props} paging={usePaging()} />
@@ -40,6 +41,11 @@ export function FittedPages({ heading, className, children, paging }: Props & { 
   )
 }
 
+function mayChangeSize({ target }: MutationRecord): boolean {
+  const element = target instanceof Element ? target : target.parentElement
+  return !element?.closest('[data-fixed-size]')
+}
+
 function refitTextOnChange(flow: HTMLElement, onPages: (pages: number) => void): () => void {
   // CSS columns that don't fit overflow to the right of the box, so `scrollWidth` gives the page count.
   const pageCountAt = (fit: number): number => {
@@ -48,7 +54,11 @@ function refitTextOnChange(flow: HTMLElement, onPages: (pages: number) => void):
     return width > 0 ? Math.max(1, Math.ceil((flow.scrollWidth - 2) / width)) : 1
   }
   const refit = () => onPages(pageCountAt(findBestTextSize(pageCountAt)))
-  const [space, text] = [new ResizeObserver(refit), new MutationObserver(refit)]
+
+  const space = new ResizeObserver(refit)
+  const text = new MutationObserver((changes) => {
+    if (changes.some(mayChangeSize)) refit()
+  })
   space.observe(flow)
   text.observe(flow, { childList: true, characterData: true, subtree: true })
   document.fonts.addEventListener('loadingdone', refit)

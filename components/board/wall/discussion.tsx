@@ -5,7 +5,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
-import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { EmptyCup } from '#components/ui/timer-cup.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { t } from '#lib/translation/t'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
@@ -34,7 +35,9 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
         {current ? (
           <>
             <ColumnHeading title={t('Discussing')} />
-            <WallTitle title={title} />
+            <StickyNote seed={current.topicId}>
+              <WallTitle title={title} />
+            </StickyNote>
             <div className="wall-cup">
               <TopicTimer current={current} />
             </div>
@@ -62,12 +65,13 @@ function NextTopicOnWall(): ReactNode {
     next?.elsewhere ? t('From {tableName}', { tableName: tableLabelOf(view, next.elsewhere) }) : null,
   )
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
+  const people = useBoard(({ view, table, present }) => view.tables?.[(table ?? 1) - 1]?.people ?? present)
   return (
     <>
       <ColumnHeading title={t('Up next')} />
       <WallTitle title={next?.title ?? (othersTalk ? t('No topics are left.') : t('We’ve covered everything.'))} />
       <div className="wall-cup">
-        <EmptyCupDrawing />
+        <EmptyCup total={people} filled={people} />
       </div>
       <p className="wall-word">{from ?? (next?.introduced ? t('Someone will introduce it.') : null)}</p>
     </>

@@ -10,12 +10,13 @@ import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
+import type { BoardView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { FittedPages } from './auto-fit-pages.tsx'
 import { useIsOnline } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
-import { TopicNote } from './topic-columns.tsx'
+import { TopicNote } from './topic-note.tsx'
 import { usePaging } from './use-paging.ts'
 
 /** The wall while people propose and vote: every topic as a sticky note, or one at a time for its author's pitch. */
@@ -23,14 +24,10 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isHiddenUntilVoting(view))
   const split = useBoard(({ view }) => view.tables !== undefined)
-  const topics = useBoard(
-    ({ view }) => topicsLeftToDiscussOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
-    haveSameItems,
-  )
-  // Pitches go in the order of proposal, which votes and new topics don't change.
-  const positions = topics.map(({ position }) => position).sort((a, b) => a - b)
+  const ids = useBoard(({ view }) => shownTopicsOf(view).map(({ id }) => id), haveSameItems)
+  const positions = useBoard(({ view }) => pitchOrderOf(view), haveSameItems)
   const paging = usePaging(positions)
-  const pitched = topics.find(({ position }) => position === paging.slide)
+  const pitched = useBoard(({ view }) => shownTopicsOf(view).find(({ position }) => position === paging.slide))
   const online = useIsOnline()
   const heading = (
     <div>
@@ -44,7 +41,7 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
     </div>
   )
   return (
-    <div className={cx('wall-body wall-choosing', topics.length === 0 && 'empty')}>
+    <div className={cx('wall-body wall-choosing', ids.length === 0 && 'empty')}>
       {pitched ? (
         <FittedPages
           key={pitched.id}
@@ -53,7 +50,7 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
             <h2 className="wall-request">
               {t('Topic {position} of {total}', {
                 position: positions.indexOf(pitched.position) + 1,
-                total: topics.length,
+                total: ids.length,
               })}
             </h2>
           }
@@ -68,10 +65,10 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
         </FittedPages>
       ) : (
         <FittedPages paging={paging} heading={heading} className="wall-notes">
-          {topics.length > 0 ? (
+          {ids.length > 0 ? (
             <ul aria-label={t('Topics')}>
-              {topics.map((topic) => (
-                <TopicNote key={topic.id} topic={topic} />
+              {ids.map((id) => (
+                <TopicNote key={id} id={id} />
               ))}
             </ul>
           ) : null}
@@ -81,9 +78,20 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
         <WallProgress voting={voting} />
         {join}
       </div>
-      <KeysHint paging={paging} oneAtATime={topics.length > 0 ? 'topic' : null} />
+      <KeysHint paging={paging} oneAtATime={ids.length > 0 ? 'topic' : null} />
     </div>
   )
+}
+
+function shownTopicsOf(view: BoardView): TopicView[] {
+  return topicsLeftToDiscussOf(view).filter((topic) => !isHiddenUntilVoting(view, topic))
+}
+
+/** Pitches go in the order of proposal, which votes and new topics don't change. */
+function pitchOrderOf(view: BoardView): number[] {
+  return shownTopicsOf(view)
+    .map(({ position }) => position)
+    .sort((a, b) => a - b)
 }
 
 function WallProgress({ voting }: { voting: boolean }): ReactNode {

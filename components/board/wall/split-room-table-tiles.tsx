@@ -7,8 +7,7 @@ import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
-import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
-import { TimerCup } from '#components/ui/timer-cup.tsx'
+import { EmptyCup, TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/tables'
@@ -71,7 +70,7 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
         <TileTimer current={current} people={people} roomy={roomy} />
       ) : roomy ? (
         <div className="wall-cup">
-          <EmptyCupDrawing />
+          <EmptyCup total={people} filled={people} />
         </div>
       ) : null}
     </li>

@@ -3,15 +3,13 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
-import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
+import { TopicNote } from './topic-note.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const maxTopics = 4
@@ -19,18 +17,6 @@ const maxTopicsWithQrCode = 3
 const maxTopicsWithTakeaways = 2
 /** Discussed topics that don't fit are drawn as thin strips under the pile, at most this many. */
 const maxEdges = 8
-
-/** A topic as a sticky note. Its color depends on its id, so it is the same in every phase. */
-export function TopicNote({ topic: { id, title, votes, status } }: { topic: TopicView }): ReactNode {
-  return (
-    <StickyNote as="li" seed={id}>
-      <p dir={directionOf(title)} className="heading text-wrap">
-        {title}
-      </p>
-      {votes && status === 'open' ? <CountDots filled={votes} label={voteCountText(votes)} /> : null}
-    </StickyNote>
-  )
-}
 
 export function ColumnHeading({ title, count }: { title: string; count?: number }): ReactNode {
   return (
@@ -77,8 +63,8 @@ export function DiscussedColumn({ compact }: { compact: boolean }): ReactNode {
 function TopicPile({ topics, listed }: { topics: readonly TopicView[]; listed: number }): ReactNode {
   return (
     <ol className="wall-pile">
-      {topics.slice(0, listed).map((topic) => (
-        <TopicNote key={topic.id} topic={topic} />
+      {topics.slice(0, listed).map(({ id }) => (
+        <TopicNote key={id} id={id} />
       ))}
       {topics.slice(listed, listed + maxEdges).map(({ id }) => (
         <StickyNote key={id} as="li" seed={id} aria-hidden="true" />

@@ -86,6 +86,22 @@ it.each([3, 20, 100])('has all of %i topics while people propose and vote', (cou
   }
 })
 
+it('keeps a line for the votes of every topic while people vote in the open', () => {
+  const linesOf = (board: Board) => wall(board).match(/\d+ votes(?=" data-fixed-size)/g)
+  const collecting = room.collecting(someTitles(6), { votesHidden: false })
+
+  expect(linesOf(collecting)).toBeNull()
+  expect(linesOf(room.voting(collecting))).toEqual(['4 votes', '4 votes', '3 votes', '3 votes', '3 votes', '0 votes'])
+})
+
+it('keeps the color of a topic’s sticky note when its discussion starts', () => {
+  const paperOf = (board: Board) => wall(board).match(/class="sticky-note" style="([^"]+)"><[^>]+>Clocks/)?.[1]
+  const collecting = room.collecting(['Clocks'])
+
+  expect(paperOf(collecting)).toContain('--pale')
+  expect(paperOf(room.discussing(collecting))).toBe(paperOf(collecting))
+})
+
 it('shows no votes while they are hidden, and keeps the topics in the order of proposal', () => {
   const topicsOf = (board: Board) => wall(board).match(/<ul aria-label="Topics">.*<\/ul>/)?.[0]
   expect(topicsOf(room.voting(room.collecting()))).toBe(topicsOf(room.collecting()))
