@@ -52,6 +52,10 @@ export type Size = {
   /** Guests of one event whose lists are read: few and many. */
   fewGuests: number
   manyGuests: number
+  /** In each run on a board's screen: taps on Vote, other people's votes, and how long its timer is watched. */
+  taps: number
+  incomingVotes: number
+  idleSeconds: number
 }
 
 /** The sizes for `npm run bench`. */
@@ -87,6 +91,9 @@ export const full: Size = {
   manyMailed: 5_000,
   fewGuests: 100,
   manyGuests: 20_000,
+  taps: 8,
+  incomingVotes: 30,
+  idleSeconds: 15,
 }
 
 /** `--quick`: a smoke test, whose figures mean nothing. */
@@ -122,6 +129,9 @@ export const quick: Size = {
   manyMailed: 40,
   fewGuests: 10,
   manyGuests: 60,
+  taps: 2,
+  incomingVotes: 5,
+  idleSeconds: 2,
 }
 
 /** The context of a part. Resources opened through `stops` are always closed. */

@@ -6,6 +6,7 @@ import { measureEvents } from '#tests/bench/events'
 import { measureImport } from '#tests/bench/import'
 import { measureLibrary } from '#tests/bench/library'
 import { measurePages } from '#tests/bench/pages'
+import { measureScreens } from '#tests/bench/screens'
 import { measureSearch } from '#tests/bench/search'
 import { measureStarts } from '#tests/bench/starts'
 import { measureStatements } from '#tests/bench/statements'
@@ -18,6 +19,7 @@ export const parts: Readonly<Record<string, Part>> = {
   crowd: measureCrowd,
   bytes: measureBytes,
   board: measureBoard,
+  screens: measureScreens,
   statements: measureStatements,
   search: measureSearch,
   library: measureLibrary,

@@ -8,8 +8,8 @@ import type { Site } from '#tests/bench/site'
 /** A board in the voting phase, with guests and topics. `moderator` is the organizer's cookie. */
 export type Room = { site: Site; boardId: string; moderator: string; guests: { cookie: string }[]; topics: string[] }
 
-/** The number of guests and topics, and board settings that differ from the site's. */
-export type Furnishing = { people: number; topics?: number; settings?: object }
+/** The number of guests and topics, board settings that differ from the site's, and the text of each topic. */
+export type Furnishing = { people: number; topics?: number; settings?: object; topicAt?(index: number): object }
 
 /** Guests who join at the same time. */
 const AT_ONCE = 32
@@ -26,18 +26,22 @@ const agent = new Agent({ keepAlive: true, maxSockets: AT_ONCE })
 export async function openRoom(
   site: Site,
   boardId: string,
-  { people, topics = TOPICS, settings }: Furnishing,
+  { people, topics = TOPICS, settings, topicAt = shortTopicAt }: Furnishing,
 ): Promise<Room> {
   const room: Room = { site, boardId, moderator: await signInAsModerator(site), guests: [], topics: [] }
   if (settings) await sendCommand(room, room.moderator, { type: 'change-settings', settings })
   await letIn(room, people)
   for (let index = 0; index < topics; index++) {
     const author = room.guests[index % people]?.cookie ?? ''
-    const { id } = await sendCommand(room, author, { type: 'propose', title: `Topic ${index + 1}: clocks and queues` })
+    const { id } = await sendCommand(room, author, { type: 'propose', ...topicAt(index) })
     room.topics.push(id)
   }
   await sendCommand(room, room.moderator, { type: 'set-phase', phase: 'voting' })
   return room
+}
+
+function shortTopicAt(index: number): object {
+  return { title: `Topic ${index + 1}: clocks and queues` }
 }
 
 async function letIn({ site, boardId, guests }: Room, people: number): Promise<void> {

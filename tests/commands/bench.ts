@@ -6,13 +6,14 @@ import { full, quick } from '#tests/bench/bench'
 import { crowdPieces } from '#tests/bench/crowd'
 import { machineFacts } from '#tests/bench/facts'
 import { parts } from '#tests/bench/parts'
+import { screensPieces } from '#tests/bench/screens'
 import { type Row, renderTable } from '#tests/bench/table'
 import { clearSiteSettings } from '#tests/commands/testing/tally'
 
 // npm run bench [-- PART...]: prints performance figures, each next to a baseline from the same run. With --quick, each
 // part takes one second, as a smoke test.
 
-const known = { ...parts, ...crowdPieces }
+const known = { ...parts, ...crowdPieces, ...screensPieces }
 
 await runCommand(async (lifecycle) => {
   const { names, isQuick } = readCommandLine()
