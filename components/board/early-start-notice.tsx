@@ -22,7 +22,7 @@ export function EarlyStartNotice(): ReactNode {
 
   const startsAt = new Date(meeting.startsAt)
   return (
-    <p className="text-fine text-muted max-xl:order-last max-xl:basis-full">
+    <p className="text-fine text-muted">
       {t('This event starts {day} at {time}, so we don’t count attendance yet.', {
         day: formatMonthAndDay(startsAt, meeting.timeZone),
         time: formatTime(startsAt, meeting.timeZone, hourCycle),

@@ -1,18 +1,14 @@
 'use client'
 
-import { MonitorUp } from 'lucide'
-import { type ReactNode, useState } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { type ReactNode, useEffect, useState } from 'react'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
-import { createLazyModuleHook, openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
-import { Button } from '#components/ui/button.tsx'
-import { Icon } from '#components/ui/icon.tsx'
+import type { BoardEvent } from '#components/board/parts/event-context.tsx'
+import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
+import { contentId } from '#components/layout/skip-link.tsx'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice-board-simulation'
-import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { Board } from './board.tsx'
-import type { BoardEvent } from './board-header.tsx'
 
 const minuteMs = 60_000
 const practiceMinutes = 15
@@ -39,6 +35,11 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
   const [server] = useState(() => createPracticeServer(newPracticeBoard(name, settings, now)))
   // The page shows either the board or its wall. `since` is when it last switched.
   const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
+  useEffect(() => {
+    // The wall's button that had the focus is gone.
+    if (!wall && since !== now) document.getElementById(contentId)?.focus()
+  }, [wall, since, now])
+
   const start = now - (now % minuteMs)
   const meeting = {
     title: t('Practice board'),
@@ -48,7 +49,15 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
     hasTime: true,
     hasNotes: false,
   }
-  const event: BoardEvent = { id: practiceModeratorId, slug: '', ...meeting, joinAddress: null, logoUrl }
+  const showPracticeWall = async () => setShown({ wall: await import('./practice-wall.tsx'), since: Date.now() })
+  const event: BoardEvent = {
+    id: practiceModeratorId,
+    slug: '',
+    ...meeting,
+    joinAddress: null,
+    logoUrl,
+    showPracticeWall,
+  }
   const first = { boardId: practiceModeratorId, now: since, meeting }
   if (wall)
     return (
@@ -65,31 +74,12 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
       first={{ ...first, ...server.snapshot('moderator'), viewer }}
       event={event}
       serve={() => server.serverFor('moderator')}
-      notice={
-        <PracticeNotice isBack={since !== now} onWall={(loaded) => setShown({ wall: loaded, since: Date.now() })} />
-      }
+      notice={<NotesOnceClosed />}
     />
   )
 }
 
-function PracticeNotice({ isBack, onWall }: { isBack: boolean; onWall(wall: WallModule): void }): ReactNode {
-  const { store } = useBoardLive()
+function NotesOnceClosed(): ReactNode {
   const notes = usePracticeNotes()
-  const showWall = () => import('./practice-wall.tsx').then(onWall, () => store.refuse('board', openFailedRefusal()))
-  return (
-    <>
-      <aside className="board-notice flex flex-wrap items-center gap-x-4 gap-y-1" aria-label={t('Practice')}>
-        <p className="grow">
-          {t('You’re the moderator, and everyone else is simulated. Timers are short, and nothing is saved.')}
-        </p>
-        <Button size="small" variant="secondary" className="needs-script" autoFocus={isBack} onClick={showWall}>
-          <Icon of={MonitorUp} />
-          {t('Show the big screen')}
-        </Button>
-        {/* A plain link, because only a full page load resets the practice board. */}
-        <a href={paths.practiceBoard()}>{t('Start over')}</a>
-      </aside>
-      {notes ? <notes.PracticeNotes /> : null}
-    </>
-  )
+  return notes && <notes.PracticeNotes />
 }

@@ -6,3 +6,8 @@ export function paleColorStyle(seed: string): CSSProperties {
   for (let at = 0; at < seed.length; at++) hash = (hash * 31 + seed.charCodeAt(at)) % 65_521
   return { '--paper': `var(--pale-${hash % 6})` } as CSSProperties
 }
+
+/** The seed of a topic's color. Topics that were proposed one after another get different colors. */
+export function colorSeedOf({ position }: { position: number }): string {
+  return String((position + 5) % 6)
+}

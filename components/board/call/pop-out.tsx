@@ -1,39 +1,63 @@
 'use client'
 
-import { type ReactNode, useLayoutEffect } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { createPortal } from 'react-dom'
+import { RaiseHandButton } from '#components/board/bar/raise-hand-button.tsx'
+import { SpeakingQueuePosition } from '#components/board/bar/speaking-turn.tsx'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate, capitalizeFirst, phaseNames } from '#components/board/live/labels-and-formatting.ts'
+import { raisedHandsOf } from '#components/board/live/people.ts'
+import { boardPlace } from '#components/board/live/places.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
-import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
+import { LiveRegion } from '#components/board/parts/live-region.tsx'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { SpeakingQueuePosition } from '#components/board/stage/discussion-action-bar.tsx'
-import { RaiseHandButton, raisedHandsOf } from '#components/board/stage/raise-hand-button.tsx'
-import { ThumbVotePanel } from '#components/board/stage/thumb-vote-panel.tsx'
+import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
+import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
+import { CupOrThumbs } from '#components/board/stage/current-topic-panel.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
-import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { Button } from '#components/ui/button.tsx'
-import { tRich } from '#components/ui/t-rich.ts'
-import type { Current } from '#lib/board/model/state'
+import { cx } from '#components/ui/cx.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { shareableTitleOf } from './due-alerts.ts'
+
+const titleId = 'pop-out-title'
 
 /** The content of the pop-out window `target`: the topic, its timer, the thumbs and the buttons of the discussion. */
 export function PopOut({ target }: { target: Window }): ReactNode {
-  const current = useBoard(({ view }) => view.current)
-  const discussing = useBoard(({ view }) => view.phase === 'discussing')
+  const phase = useBoard(({ view }) => view.phase)
+  const isDiscussing = useBoard(({ view }) => view.phase === 'discussing' && !view.cancelled)
+  const controls = useRunControls()
+  const main = useRef<HTMLElement>(null)
   useLayoutEffect(() => copyStylesTo(target.document), [target])
+  useFocusRecovery(main, titleId)
+  useShortcuts(target)
+
   return createPortal(
-    <main className="pop-out">
+    <main ref={main} className="pop-out">
       <header>
-        <TimeLeft />
-        <ConnectionStatus />
+        <ConnectionStatus>{phaseNames()[phase]}</ConnectionStatus>
+        {isDiscussing ? null : <TimeLeft />}
+        {controls ? <controls.UndoIconButton /> : null}
         <Button size="small" variant="quiet" onClick={() => window.focus()}>
           {t('Show the board')}
         </Button>
       </header>
-      {current ? <RunningTopic current={current} /> : discussing ? <NextTopic /> : <ProposeOrVote />}
+      <div className="stage-table">
+        <PopOutNote />
+        <div className="cup-place">
+          <CupOrThumbs />
+        </div>
+      </div>
+      <RefusalMessage place={boardPlace} />
+      {isDiscussing ? <PopOutControls /> : null}
+      <LiveRegion />
     </main>,
     target.document.body,
   )
@@ -47,65 +71,81 @@ function copyStylesTo(target: Document): void {
     target.head.append(Object.assign(target.createElement('link'), { rel: 'stylesheet', href }))
 }
 
-function RunningTopic({ current }: { current: Current }): ReactNode {
-  const title = useBoard(shareableTitleOf)
-  const speaker = useBoard(({ view, index, me }) => view.speakerId !== me?.id && index.people.get(view.speakerId ?? ''))
-  const hands = useBoard(({ view }) => raisedHandsOf(view).length)
-  const controls = useDiscussionControls()
-  const { timebox, topicId } = current
-  const isOver = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
+function instructionOf({ view }: BoardState): string {
+  if (view.cancelled) return t('This event is canceled.')
+
+  return {
+    collecting: t('Propose a topic on the board.'),
+    voting: t('Vote for topics on the board.'),
+    discussing: t('No topics are left.'),
+    closed: t('Add your takeaway on the board.'),
+  }[view.phase]
+}
+
+/** The window may be on a shared screen, so it shows no hidden text, and never that an anonymous topic is the viewer's. */
+function noteOf(state: BoardState): { title: string; facts: string; seed: string } {
+  const { view, index } = state
+  const topic = index.topics.get(view.current?.topicId ?? '') ?? nextTopicOf(state)
+  if (!topic || view.phase !== 'discussing' || view.cancelled)
+    return { title: instructionOf(state), facts: '', seed: '' }
+
+  const seed = colorSeedOf(topic)
+  if (topic.hidden) return { title: t('Hidden topic'), facts: '', seed }
+
+  const author = topic.anonymous ? t('anonymous') : shareableNameOf(state, topic.authorId)
+  const facts = [!view.current && t('Up next'), author].filter(Boolean).join(' · ')
+  return { title: topic.title, facts: capitalizeFirst(facts), seed }
+}
+
+function shareableNameOf({ index }: BoardState, id: Id | null | undefined): string {
+  const person = index.people.get(id ?? '')
+  if (!person) return ''
+
+  return person.hidden ? t('Someone') : bidiIsolate(person.name)
+}
+
+function PopOutNote(): ReactNode {
+  const { title, facts, seed } = useBoard(noteOf, hasSameJson)
+  return (
+    <StickyNote seed={seed} className="stage-note">
+      <h1 id={titleId} tabIndex={-1} dir={directionOf(title)} title={title}>
+        {title}
+      </h1>
+      {facts ? <p className="fact truncate">{facts}</p> : null}
+    </StickyNote>
+  )
+}
+
+function speakersTextOf(state: BoardState): string {
+  const name = shareableNameOf(state, state.view.speakerId)
+  const names = raisedHandsOf(state.view)
+    .map(({ id }) => shareableNameOf(state, id))
+    .join(', ')
+  return [name && t('{name} is speaking.', { name }), names && t('Raised hands: {names}', { names })]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function PopOutControls(): ReactNode {
+  const speakers = useBoard(speakersTextOf)
+  const hasTopic = useBoard(({ view }) => view.current !== null)
+  const controls = useRunControls()
   return (
     <>
-      <PopOutHeading>{title || t('Hidden topic')}</PopOutHeading>
-      {isOver ? (
-        <ThumbVotePanel timeboxId={timebox.id} />
-      ) : (
-        <p className="fact text-muted">
-          {speaker ? <>{tRich('{name} is speaking.', { name: <bdi>{speaker.name}</bdi> })} </> : null}
-          {hands > 0 ? t('{count, plural, one {# hand} other {# hands}} raised.', { count: hands }) : null}
-        </p>
-      )}
-      <div className="hand-bar">
+      <div className="pop-out-speakers">
+        <p className="fact">{speakers}</p>
+        {controls ? <RaiseHandButton variant="secondary" /> : null}
+      </div>
+      <div className={cx('board-bar', controls && 'runs')}>
         <SpeakingQueuePosition />
-        <RefusalMessage place="hands" />
-        {controls ? <controls.MainDiscussionButtons current={current} /> : null}
-        <div className="bar-row">
-          <RaiseHandButton topicId={topicId} variant={controls ? 'quiet' : 'secondary'} />
-        </div>
+        {controls && hasTopic ? (
+          <>
+            <controls.TimerButtons />
+            <controls.NextSpeakerButton />
+          </>
+        ) : null}
+        {controls ? <controls.TopicStepButton variant="primary" /> : <RaiseHandButton variant="primary" />}
       </div>
     </>
-  )
-}
-
-function NextTopic(): ReactNode {
-  const next = useBoard(({ view }) => view.topics.find(({ status, hidden }) => status === 'open' && !hidden))
-  const controls = useDiscussionControls()
-  if (!next) return <PopOutHeading>{t('No topics are left.')}</PopOutHeading>
-  return (
-    <>
-      <p className="fact text-muted">{t('Up next')}</p>
-      <PopOutHeading>{next.title}</PopOutHeading>
-      {controls ? <controls.StartTopicButton topicId={next.id} /> : null}
-    </>
-  )
-}
-
-function ProposeOrVote(): ReactNode {
-  const phase = useBoard(({ view }) => view.phase)
-  return (
-    <>
-      <p className="fact text-muted">{phaseNames()[phase]}</p>
-      <PopOutHeading>
-        {phase === 'voting' ? t('Vote for topics on the board.') : t('Propose a topic on the board.')}
-      </PopOutHeading>
-    </>
-  )
-}
-
-function PopOutHeading({ children }: { children: string }): ReactNode {
-  return (
-    <h1 dir={directionOf(children)} title={children} className="heading">
-      {children}
-    </h1>
   )
 }

@@ -1,67 +1,57 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { noteKindLabels, ownerAndDueText } from '#components/board/live/labels-and-formatting.ts'
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
-import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { tableLabelOf } from '#lib/board/view/single-table-view'
+import { cx } from '#components/ui/cx.ts'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
-/** Lists the discussed topics, any other topic with takeaways or decisions, and the action items. */
+/** The takeaways and decisions from the discussion, and then the actions. */
 export function BoardOutcomeList(): ReactNode {
-  const view = useBoard((state) => state.view)
-  const takeaways = new Map(takeawaysOf(view).topics.map(({ topicId, lines }) => [topicId, lines]))
-  const topics = view.topics
-    .filter(({ id, status, hidden }) => takeaways.has(id) || (status === 'discussed' && !hidden))
-    .toSorted((a, b) => (a.discussedOrder ?? Number.MAX_SAFE_INTEGER) - (b.discussedOrder ?? Number.MAX_SAFE_INTEGER))
-  const actions = view.lines.filter(({ kind, hidden }) => kind === 'action' && !hidden)
-  if (topics.length === 0 && actions.length === 0) return null
+  const lines = useBoard(
+    ({ view }) => [
+      ...takeawaysOf(view).topics.flatMap((topic) => topic.lines),
+      ...view.lines.filter(({ kind, hidden }) => kind === 'action' && !hidden),
+    ],
+    haveSameItems,
+  )
+  if (lines.length === 0) return null
+
   return (
-    <Card as="section" tone="remember" size="roomy" aria-labelledby="outcomes-title">
-      <h2 id="outcomes-title" className="text-title">
-        {t('From the discussion')}
-      </h2>
+    <Card as="section" tone="remember" size="small" aria-label={t('From the discussion')}>
       <ul className="outcomes">
-        {topics.map(({ id, title, table }) => (
-          <OutcomeGroup
-            key={id}
-            title={title}
-            table={table ? tableLabelOf(view, table) : ''}
-            lines={takeaways.get(id)}
-          />
+        {lines.map((line) => (
+          <OutcomeLine key={line.id} line={line} />
         ))}
-        {actions.length > 0 ? <OutcomeGroup title={t('Actions')} lines={actions} /> : null}
       </ul>
     </Card>
   )
 }
 
-type OutcomeGroupProps = { title: string; table?: string; lines: readonly LineView[] | undefined }
-
-function OutcomeGroup({ title, table, lines }: OutcomeGroupProps): ReactNode {
+function OutcomeLine({ line: { kind, text, topicId, ownerId, due } }: { line: LineView }): ReactNode {
+  const about = useBoard(({ index }) =>
+    kind === 'action' ? ownerAndDueText(index.people.get(ownerId ?? '')?.name, due) : index.topics.get(topicId)?.title,
+  )
   return (
-    <li className="wrap-anywhere">
-      <p dir={directionOf(title)} className="font-semibold">
-        {title}
+    <li>
+      <p className={cx('fact', kind !== 'action' && 'truncate')}>
+        <b className="font-semibold">{noteKindLabels()[kind]}</b>
+        {about ? (
+          <span className="text-muted">
+            {' '}
+            · <bdi>{about}</bdi>
+          </span>
+        ) : null}
       </p>
-      {table ? <p className="fact">{table}</p> : null}
-      {lines ? (
-        <ul className="mt-1 grid list-disc gap-1 ps-5">
-          {lines.map((line) => (
-            <li key={line.id}>
-              {line.kind === 'decision' ? <b className="font-semibold">{t('Decision:')} </b> : null}
-              <bdi>
-                <TextWithLinks text={line.text} />
-              </bdi>{' '}
-              <OwnerAndDueDateLabel line={line} />
-            </li>
-          ))}
-        </ul>
-      ) : null}
+      <p dir={directionOf(text)}>
+        <TextWithLinks text={text} />
+      </p>
     </li>
   )
 }

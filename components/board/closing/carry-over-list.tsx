@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator } from '#components/board/live/people.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
@@ -13,24 +14,20 @@ import { directionOf } from '#lib/unicode'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 
+/** The undiscussed topics, most votes first. Empty unless the viewer decides which of them carry over. */
+export function useLeftoverTopics(): TopicView[] {
+  return useBoard((state) => {
+    const decides = (isModerator(state) || state.viewer.moderator) && !state.view.cancelled
+    return decides ? state.view.topics.filter(isUndiscussedTopic).toSorted(byVotes) : []
+  }, haveSameItems)
+}
+
 /** Lets moderators choose which undiscussed topics carry over to the next event. By default, all of them do. */
 export function CarryOverList(): ReactNode {
-  const moderator = useBoard((state) => state.me?.moderator === true || state.viewer.moderator)
-  const cancelled = useBoard((state) => state.view.cancelled)
-  const topics = useBoard((state) => state.view.topics.filter(isUndiscussedTopic).toSorted(byVotes), haveSameItems)
-  if (!moderator || cancelled || topics.length === 0) return null
-  const offeredCount = topics.filter(({ dropped, hidden }) => !dropped && !hidden).length
+  const topics = useLeftoverTopics()
   const carriedCount = topics.filter(({ dropped }) => !dropped).length
   return (
-    <section aria-labelledby="stayed-title" data-home="stayed-title" className="stayed">
-      <div className="column-head">
-        <h2 id="stayed-title" tabIndex={-1}>
-          {t('Carry over to the next event')}
-        </h2>
-        <span className="fact text-muted">
-          {t('{count} of {total} carried over', { count: offeredCount, total: topics.length })}
-        </span>
-      </div>
+    <>
       <p className="text-muted">
         {t(
           'We didn’t get to {count, plural, one {# topic} other {# topics}}. Topics you carry over will be offered next time. Dropped topics won’t.',
@@ -67,7 +64,7 @@ export function CarryOverList(): ReactNode {
         </div>
       ) : null}
       <RefusalMessage place="stayed" />
-    </section>
+    </>
   )
 }
 

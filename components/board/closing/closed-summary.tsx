@@ -1,120 +1,148 @@
 'use client'
 
+import { ArrowRight } from 'lucide'
 import { type ReactNode, use } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
-import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
+import { BarMiddle } from '#components/board/bar/bar.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { mayReopen } from '#components/board/live/people.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
-import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
-import { TopicList } from '#components/board/topics/list.tsx'
+import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
+import { TopicList, useTopicIds } from '#components/board/topics/list.tsx'
+import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
+import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Card } from '#components/ui/card.tsx'
-import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
-import { elapsedMinutesOf } from '#components/ui/topic-time-ring.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import type { TopicStatus } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
-import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
-import { EventRatingCard } from './event-rating-card.tsx'
-import { ClosedEarlyNotice, ReopenBoardButton } from './reopen-board.tsx'
+import { RatingResult, RatingScale } from './event-rating.tsx'
+import { NextEventCard } from './next-event-card.tsx'
+import { TimeSpent } from './time-spent.tsx'
 
-/** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
-export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
-  const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
-  const people = useBoard((state) => state.view.counts.people)
-  const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
-  const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
+/** `isEarly`: the board was closed before its event, or the event was moved. */
+function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
+  const event = useBoardEvent()
   const { practice } = useBoardLive()
-  const askedForAll = use(AllTopicsContext)
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
+  const hasDiscussed = useBoard(hasDiscussedTopic)
   const closedInMeeting = useBoard(({ view }) => view.closedAt !== null && meetingHasOpened(event, view.closedAt))
-  const hasMet = closedInMeeting && discussed.length > 0
-  const isEarly = !practice && !hasStarted && !hasMet
-  const wasHeld = !isEarly || discussed.length > 0
-  const next = wasHeld ? event.next : null
-  const minutes = elapsedMinutesOf(discussed.map(({ spentMs: ms, table }) => ({ ms, table })))
+
+  const isEarly = !practice && !hasStarted && !(closedInMeeting && hasDiscussed)
+  return { isEarly, wasHeld: !isEarly || hasDiscussed }
+}
+
+/** The closed board: the closing round, and beside it the summary. `children` offers the notes by email. */
+export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode {
+  const { next } = useBoardEvent()
+  const { isEarly, wasHeld } = useClosedState()
+  const cancelled = useBoard(({ view }) => view.cancelled)
   return (
     <div className="board-body board-closed">
-      {isEarly ? <ClosedEarlyNotice /> : null}
-      {wasHeld ? <ClosingRound /> : null}
-      <BoardOutcomeList />
-      <div className="closed-cards">
-        {wasHeld ? <EventRatingCard /> : null}
-        <Card size="roomy">
-          <h2 className="heading-tight text-title">{t('This board is closed.')}</h2>
-          <LabeledDetailsList
-            className="mt-5"
-            items={[
-              {
-                label: t('Discussed'),
-                value: t('{count, plural, one {# topic} other {# topics}}', { count: discussed.length }),
-              },
-              {
-                label: t('Time spent'),
-                value: t('{count, plural, one {# minute} other {# minutes}}', { count: minutes }),
-              },
-              { label: t('On the board'), value: people },
-              ...(next
-                ? [{ label: t('Next event'), value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]
-                : []),
-            ]}
-          />
-          {wasHeld && !practice ? <NotesButtons event={event} /> : null}
-          {isEarly ? null : <ReopenBoardButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
-          {children && wasHeld ? <div className="mt-4">{children}</div> : null}
-          {discussed.length > 0 ? (
-            <details className="fold mt-4">
-              <summary>{t('Where the hour went')}</summary>
-              <DiscussedTopicsChart event={event} />
-            </details>
-          ) : null}
-        </Card>
-      </div>
-      <CarryOverList />
-      <details className="fold" open={askedForAll}>
-        <summary>{t('All topics and notes')}</summary>
-        <div className="mt-3 grid grid-cols-1 gap-6">
-          <TopicList status="discussed" title={t('Discussed')} grid empty={t('We didn’t discuss any topics.')} />
-          {open ? <TopicList status="open" title={t('Not reached')} grid /> : null}
-          {parked ? <TopicList status="parked" title={t('Parked')} grid /> : null}
+      {isEarly && !cancelled ? (
+        <p className="board-notice col-span-full">
+          {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
+        </p>
+      ) : null}
+      <ClosingRound wasHeld={wasHeld} />
+      <div className="closed-side">
+        <TimeSpent />
+        <div className="board-folds">
+          <AllTopicsAndNotes />
+          <OwnVotesSummary />
         </div>
-      </details>
+        <BoardOutcomeList />
+        {wasHeld ? <RatingResult /> : null}
+        {wasHeld ? children : null}
+        <NextEventCard next={wasHeld ? next : null} />
+      </div>
     </div>
   )
 }
 
-function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
+function AllTopicsAndNotes(): ReactNode {
+  const hasTopics = useBoard(({ view }) => view.topics.length > 0)
+  if (!hasTopics) return null
+
+  return (
+    <details className="fold" open={use(AllTopicsContext)}>
+      <summary>{t('All topics and notes')}</summary>
+      <TopicGroup status="discussed" title={t('Discussed')} />
+      <TopicGroup status="open" title={t('Not reached')} />
+      <TopicGroup status="parked" title={t('Parked')} />
+    </details>
+  )
+}
+
+function TopicGroup({ status, title }: { status: TopicStatus; title: string }): ReactNode {
+  const ids = useTopicIds(status)
+  if (ids.length === 0) return null
+
+  return (
+    <section aria-label={title}>
+      <h2 className="eyebrow mt-3 mb-2">{title}</h2>
+      <TopicList ids={ids} size="queue" Notes={CollapsibleTopicNotes} />
+    </section>
+  )
+}
+
+/** The bar's content on the closed board: the rating, and the way to the notes. */
+export function ClosedBar(): ReactNode {
+  const { practice } = useBoardLive()
+  const { wasHeld } = useClosedState()
+  const reopens = useBoard(mayReopen)
+  return (
+    <>
+      {wasHeld ? <RatingScale /> : null}
+      <BarMiddle />
+      {wasHeld && !practice ? <NotesButtons /> : null}
+      {!wasHeld && reopens ? (
+        <CommandButton className="next-step needs-script" command={{ type: 'reopen' }}>
+          {t('Reopen the board')}
+        </CommandButton>
+      ) : null}
+    </>
+  )
+}
+
+function NotesButtons(): ReactNode {
+  const { id, slug, hasNotes } = useBoardEvent()
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const hasNoTakeaway = useBoard(({ me }) => !me?.takeaway)
-  // A screen has only one primary button, and "Add takeaway" has priority over the notes buttons.
-  const buttonVariant = useMayWriteTakeaway() && hasNoTakeaway ? 'secondary' : 'primary'
+  // A screen has only one filled button, and a guest's is "Add takeaway" at first.
+  const isSecond = (useMayWriteTakeaway() && hasNoTakeaway) || writes
+
   return (
-    <div className="mt-5 flex flex-wrap items-center gap-3">
-      {event.hasNotes ? (
-        <ButtonLink href={paths.notes(event.slug)} variant={buttonVariant}>
+    <>
+      {hasNotes ? (
+        <ButtonLink
+          href={paths.notes(slug)}
+          variant={isSecond ? 'secondary' : 'primary'}
+          className={writes ? 'max-md:hidden' : 'next-step'}
+        >
           {t('Read notes')}
         </ButtonLink>
       ) : (
-        <p className="text-muted">
-          {writes ? reviewNotesText(publishes) : t('Notes will be up once an organizer has reviewed them.')}
-        </p>
+        <p className="bar-hint">{draftStatusText(writes, publishes)}</p>
       )}
       {writes ? (
-        <ButtonLink href={paths.organizeNotes(event.id)} variant={event.hasNotes ? 'secondary' : buttonVariant}>
+        <ButtonLink href={paths.organizeNotes(id)} className="next-step">
           {t('Edit notes')}
+          <Icon of={ArrowRight} size={18} />
         </ButtonLink>
       ) : null}
-    </div>
+    </>
   )
 }
 
-function reviewNotesText(publishes: boolean): string {
-  return publishes
-    ? t('This board’s topics and notes are in the editor. Review them, then publish them.')
-    : t('This board’s topics and notes are in the editor. Review them. An organizer will publish them.')
+function draftStatusText(writes: boolean, publishes: boolean): string {
+  if (!writes) return t('Notes will be up once an organizer has reviewed them.')
+
+  return publishes ? t('Your draft is ready.') : t('Review the draft. An organizer will publish it.')
 }

@@ -1,73 +1,65 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { type FormEvent, type ReactNode, useId, useRef } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
+import { tooLongText } from '#components/board/parts/too-long.ts'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { submitOnEnter } from '#components/board/topics/topic-title-field.tsx'
-import { Button } from '#components/ui/button.tsx'
+import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import { t } from '#lib/translation/t'
 
 export const takeawayErrorKey = 'takeaway'
 
 /** The form that adds the viewer's takeaway, or edits the `saved` one. If saving fails, the text stays in the field. */
-export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
-  const { run, boardId } = useBoardLive()
+export function TakeawayForm({ saved, onDone }: { saved?: string; onDone?: () => void }): ReactNode {
+  const { run, store, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)
+  const isEditing = saved !== undefined
   // Not translated: a key.
-  const saveDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
+  const saveDraft = useDraft(isEditing ? null : `takeaway ${boardId}`, field)
   const busy = useIsCommandPending(takeawayErrorKey)
-  const id = useId()
-  const editing = saved !== undefined
-
-  useEffect(() => {
-    if (editing) field.current?.focus()
-  }, [editing])
+  const isMainButton = !useBoard(({ viewer }) => viewer.writesNotes) || isEditing
+  const hintId = useId()
 
   async function send(event: FormEvent): Promise<void> {
     event.preventDefault()
     const text = field.current?.value.replace(/\s+/g, ' ').trim()
     if (!text) return field.current?.focus()
+
+    const tooLong = tooLongText(text, TEXT_LIMITS.note)
+    if (tooLong) return store.refuse(takeawayErrorKey, { code: 'invalid', message: tooLong })
     if (!(await run({ type: 'set-takeaway', text }, takeawayErrorKey)).ok) return
+
     saveDraft('')
-    onDone()
+    onDone?.()
   }
 
   return (
-    <form className="takeaway-form" onSubmit={(event) => void send(event)}>
-      <div className="col-span-full">
-        <label htmlFor={id} className="text-lead font-semibold">
-          {t('What’s your takeaway?')}
-        </label>
-        <p className="text-muted">{t('One sentence that you want to remember.')}</p>
+    <form className="takeaway-form needs-script" onSubmit={(event) => void send(event)}>
+      <div className="takeaway-field">
+        <textarea
+          ref={field}
+          dir="auto"
+          className="input"
+          rows={1}
+          enterKeyHint="send"
+          placeholder={t('One sentence that you want to remember')}
+          aria-label={t('What’s your takeaway?')}
+          aria-describedby={hintId}
+          defaultValue={saved}
+          onInput={(event) => saveDraft(event.currentTarget.value)}
+          onKeyDown={submitOnEnter}
+        />
+        <SendButton busy={busy} variant={isMainButton ? 'primary' : 'secondary'}>
+          {isEditing ? t('Save takeaway') : t('Add takeaway')}
+        </SendButton>
       </div>
-      <textarea
-        ref={field}
-        id={id}
-        dir="auto"
-        className="input"
-        rows={2}
-        maxLength={500}
-        enterKeyHint="send"
-        aria-describedby={`${id}-readers`}
-        defaultValue={saved}
-        onInput={(event) => saveDraft(event.currentTarget.value)}
-        onKeyDown={(event) => {
-          if (event.key === 'Escape' && editing) onDone()
-          submitOnEnter(event)
-        }}
-      />
-      <div className="flex flex-wrap gap-2">
-        <SendButton busy={busy}>{editing ? t('Save takeaway') : t('Add takeaway')}</SendButton>
-        {editing ? (
-          <Button variant="quiet" onClick={onDone}>
-            {t('Cancel')}
-          </Button>
-        ) : null}
-      </div>
-      <NoteVisibilityHint id={`${id}-readers`} />
+      {isEditing ? <RefusalMessage place={takeawayErrorKey} /> : null}
+      <NoteVisibilityHint id={hintId} />
     </form>
   )
 }

@@ -11,10 +11,10 @@ const notCopiedText = () => t('Your browser didn’t allow that. Copy it from he
 /** How long the button says “Copied” before its label returns. */
 const copiedLabelMs = 3_000
 
-type Props = { address: string; code: string | undefined; variant: 'secondary' | 'quiet'; children: string }
+type Props = { address: string; code: string | undefined }
 
 /** Copies the board's link. Where the browser can't, such as over plain http, it shows the link instead. */
-export function CopyLinkButton({ address, code, variant, children }: Props): ReactNode {
+export function CopyLinkButton({ address, code }: Props): ReactNode {
   const { store } = useBoardLive()
   const link = linkWithCode(address, code)
   const [outcome, setOutcome] = useState<{ link: string; copied: boolean } | null>(null)
@@ -37,11 +37,9 @@ export function CopyLinkButton({ address, code, variant, children }: Props): Rea
   }
 
   return (
-    <div>
-      <Button size="small" variant={variant} onClick={() => void copy()}>
-        {copied ? t('Copied') : children}
-      </Button>{' '}
-      {copied === false ? <span className="fact wrap-anywhere">{`${notCopiedText()} ${link}`}</span> : null}
-    </div>
+    <>
+      <Button onClick={() => void copy()}>{copied ? t('Copied') : t('Copy link')}</Button>
+      {copied === false ? <span className="fact basis-full">{`${notCopiedText()} ${link}`}</span> : null}
+    </>
   )
 }

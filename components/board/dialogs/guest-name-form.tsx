@@ -33,7 +33,6 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           name="name"
           label={t('Your name')}
           autoComplete="name"
-          maxLength={60}
           defaultValue={name}
           errors={errors}
         />

@@ -1,16 +1,18 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { UndoButton } from '#components/board/bar/undo-button.tsx'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { logEntryText, undoneByText } from '#components/board/live/moderator-log-texts.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 
 /** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */
-export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
+export function ModeratorLog(): ReactNode {
+  const { timeZone } = useBoardEvent()
   const acts = useBoard((state) => state.view.acts)
   const undoable = useBoard((state) => state.view.undoable)
   const tables = useBoard((state) => state.view.tables)
@@ -43,7 +45,7 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
                 {act.undone ? <span className="fact text-muted"> · {undoneByText(act, names, meId)}</span> : null}
               </span>
               {moderator && (act.id === undoable || tables?.some((table) => table.undoable === act.id)) ? (
-                <UndoButton actId={act.id} text={text} variant="secondary" />
+                <UndoButton actId={act.id} text={text} size="small" variant="secondary" place="undo" />
               ) : null}
             </li>
           )

@@ -1,25 +1,30 @@
 'use client'
 
-import type { ReactNode } from 'react'
-import { GuestNameButton } from '#components/board/board-footer.tsx'
-import { useBoard } from '#components/board/live/board-provider.tsx'
+import { type ReactNode, useEffect } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { PersonView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** The list of participants. Moderators can appoint moderators, remove people, and let them back in. */
 export function ParticipantList(): ReactNode {
   const people = useBoard((state) => state.view.people)
+  const { refreshPresence } = useBoardLive()
+  const present = useBoard((state) => state.present)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes
+  useEffect(refreshPresence, [present])
+
   return (
     <>
       {people.length === 0 ? <p className="text-muted">{t('Join the board to see who’s here.')}</p> : null}
+      <ChangeNameButton />
       <ul className="people">
         {people.map((person) => (
           <PersonRow key={person.id} person={person} />
@@ -32,7 +37,7 @@ export function ParticipantList(): ReactNode {
 }
 
 function PersonRow({ person }: { person: PersonView }): ReactNode {
-  const { id, name, hidden, moderates } = person
+  const { id, hidden, moderates } = person
   const mine = useBoard((state) => state.me?.id === id)
   const moderator = useBoard((state) => state.me?.moderator === true)
   return (
@@ -46,10 +51,39 @@ function PersonRow({ person }: { person: PersonView }): ReactNode {
           {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
         </span>
       ) : null}
-      <HideButton what="person" targetId={id} hidden={hidden === true} name={name} place="people" />
-      {mine ? <GuestNameButton /> : null}
+      {moderator ? <HideNameButton person={person} /> : null}
       <PersonActions person={person} mine={mine} />
     </li>
+  )
+}
+
+/** Opens the dialog where a guest corrects their name or lets someone else join from this browser. */
+function ChangeNameButton(): ReactNode {
+  const name = useBoard(({ me }) => ((me?.guest || me?.hasBoardName) && !me.removed ? me.name : null))
+  const openDialog = useDialog()
+  if (name === null) return null
+
+  return (
+    <div className="board-line">
+      <p>{tRich('You’re here as {name}.', { name: <bdi>{name}</bdi> })}</p>
+      <Button size="small" variant="secondary" onClick={() => openDialog({ kind: 'name' })}>
+        {t('Change name')}
+      </Button>
+    </div>
+  )
+}
+
+function HideNameButton({ person: { id, name, hidden } }: { person: PersonView }): ReactNode {
+  return (
+    <CommandButton
+      size="small"
+      variant="secondary"
+      place="people"
+      command={{ type: hidden ? 'restore' : 'hide', what: 'person', targetId: id }}
+      aria-label={hidden ? t('Restore name: {name}', { name }) : t('Hide name: {name}', { name })}
+    >
+      {hidden ? t('Restore name') : t('Hide name')}
+    </CommandButton>
   )
 }
 
@@ -72,7 +106,6 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           ? []
           : [{ yes: t('Remove with topics and notes'), command: { ...command, words: true as const } }]),
       ],
-      place: 'board',
     })
   const stepDown = () =>
     openDialog({
@@ -80,7 +113,6 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
       title: t('Step down as a moderator?'),
       text: t('You can’t run this board anymore. Another moderator can add you back.'),
       choices: [{ yes: t('Step down'), command: { type: 'end-moderator', participantId: id } }],
-      place: 'board',
     })
   return (
     <>

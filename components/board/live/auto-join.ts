@@ -10,7 +10,7 @@ import type { BoardStore } from './store.ts'
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
 const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
-const justJoinedRefusal = perLanguage(() => ({
+export const justJoinedRefusal = perLanguage(() => ({
   code: 'join-first',
   message: t('You just joined, so people could have guessed this topic is yours. Send it again to post it.'),
 }))

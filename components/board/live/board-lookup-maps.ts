@@ -48,3 +48,7 @@ function groupLinesByTopic(lines: readonly LineView[], last?: BoardIndex['linesO
 export function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((item, at) => item === b[at])
 }
+
+export function hasSameJson(a: unknown, b: unknown): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b)
+}

@@ -4,7 +4,6 @@ import { formatMonthAndDay } from '#lib/date-format'
 import { perLanguage, siteLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'
 import { t, tIn } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
 export function bidiIsolate(text: string): string {
@@ -106,17 +105,17 @@ export function capitalizeFirst(text: string): string {
   return text.charAt(0).toLocaleUpperCase(siteLanguage()) + text.slice(1)
 }
 
-/** The beginning of long details, on one line and without Markdown. Null for details short enough to show in full. */
-export function detailsExcerptOf(details: string, longest = 100): string | null {
-  if (details.length <= longest && !details.includes('\n')) return null
-  const text = details
-    .replace(/!?\[([^[\]]*)\]\([^)[]*\)/g, '$1')
-    .replace(/^[ \t]*(?:[-+*>]|#+|\d+[.)])\s+/gm, '')
-    // Strip emphasis marks, except inside a word, as in snake_case. A single tilde, as in 3~5, stays too.
-    .replace(/([a-z\d][*_]+(?=[a-z\d]))|[*_`]+|~~/gi, '$1')
-    .replace(/\s+/g, ' ')
-    .trim()
-  return cutAtWord(text, longest)
+/** A topic's details on one line and without Markdown, for its card. */
+export function plainDetailsOf(details: string): string {
+  return (
+    details
+      .replace(/!?\[([^[\]]*)\]\([^)[]*\)/g, '$1')
+      .replace(/^[ \t]*(?:[-+*>]|#+|\d+[.)])\s+/gm, '')
+      // Strip emphasis marks, except inside a word, as in snake_case. A single tilde, as in 3~5, stays too.
+      .replace(/([a-z\d][*_]+(?=[a-z\d]))|[*_`]+|~~/gi, '$1')
+      .replace(/\s+/g, ' ')
+      .trim()
+  )
 }
 
 /** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */
@@ -141,4 +140,8 @@ export const voteCountText = (count: number): string => t('{count, plural, one {
 export function timeLeftText(ms: number, paused = false): string {
   const duration = spokenDurationText(ms)
   return paused ? t('{duration} left, paused.', { duration }) : t('{duration} left.', { duration })
+}
+
+export function votesLeftText(count: number): string {
+  return count === 0 ? t('No votes left') : t('{count, plural, one {# vote} other {# votes}} left', { count })
 }

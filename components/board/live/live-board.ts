@@ -8,7 +8,7 @@ import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { newId } from '#lib/ids'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { createBoardAutoJoiner } from './auto-join.ts'
+import { createBoardAutoJoiner, justJoinedRefusal } from './auto-join.ts'
 import { type BoardServer, createBoardApiClient } from './board-api-client.ts'
 import { tabStorage } from './browser-storage.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
@@ -16,6 +16,7 @@ import { createCommandOutbox, type Outcome, type PendingCommand } from './comman
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
+import { createPressTracker } from './press-tracker.ts'
 import { createServerClock } from './server-clock.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
 import { isTabHidden, watchTabVisibility } from './tab-visibility.ts'
@@ -56,7 +57,8 @@ export function createBoardLive(
   let guestId: Id | null = null
   let hasReachedServer = false
   let seatAdmission: Promise<Outcome> | null = null
-  let whenJoined: (() => void) | null = null
+  let answerJoinRequest: ((hasJoined: boolean) => void) | null = null
+  const presses = createPressTracker()
 
   const outbox = createCommandOutbox({
     waitForPaint,
@@ -154,7 +156,7 @@ export function createBoardLive(
 
     // In a hidden tab, apply the frames at once: timers run late there, which would delay the alerts.
     if (isTabHidden()) flushFrames()
-    else if (bufferedFrames.length === 1) setTimeout(flushFrames, frameBatchMs)
+    else if (bufferedFrames.length === 1) setTimeout(() => presses.afterPress(flushFrames), frameBatchMs)
   }
 
   function flushFrames(): void {
@@ -250,7 +252,7 @@ export function createBoardLive(
     seatAdmission ??= join(viewer.seat.name)
     return seatAdmission.then(() => {
       seatAdmission = null
-      return runOrAskToJoin(draft, place)
+      return store.get().me ? runAfterJoining(draft, place) : runOrAskToJoin(draft, place)
     })
   }
 
@@ -261,14 +263,36 @@ export function createBoardLive(
     if (verdict.ok) return confirmNewTopic(command, outbox.add(command, place))
 
     const { code, message } = membership.handleRefusal(verdict.failure)
-    if (code === 'not-admitted') {
-      store.askToJoin(command.type)
-      // Retry the command after joining, unless it is an anonymous topic, whose timing would then reveal its author.
-      whenJoined = 'anonymous' in draft ? null : () => void run(draft, place)
-    }
+    const refused: Outcome = { ok: false, refusal: { code, message } }
+    if (code === 'not-admitted')
+      return askToJoin(command).then((hasJoined) => (hasJoined ? runAfterJoining(draft, place) : refused))
 
-    store.refuse(place, { code, message }, command)
-    return Promise.resolve({ ok: false, refusal: { code, message } })
+    store.refuse(place, refused.refusal, command)
+    return Promise.resolve(refused)
+  }
+
+  /** Opens the dialog that asks for a name. Resolves to whether the viewer has joined. */
+  function askToJoin(command: BoardCommand): Promise<boolean> {
+    answerJoinRequest?.(false)
+    store.setJoinFor(command)
+    return new Promise((resolve) => {
+      answerJoinRequest = resolve
+    })
+  }
+
+  function endJoinRequest(hasJoined: boolean): void {
+    store.setJoinFor(null)
+    answerJoinRequest?.(hasJoined)
+    answerJoinRequest = null
+  }
+
+  /** Holds back a topic without a name: appearing together with a new participant would reveal its author. */
+  async function runAfterJoining(draft: CommandDraft, place: string): Promise<Outcome> {
+    const isUnnamed = draft.type === 'propose' && (draft.anonymous || store.get().view.settings.chathamHouse)
+    if (!isUnnamed) return runOrAskToJoin(draft, place)
+
+    store.refuse(place, justJoinedRefusal())
+    return { ok: false, refusal: justJoinedRefusal() }
   }
 
   /** Joins as a guest, with a seat or with the board's code, then runs the command that prompted the user to join. */
@@ -296,8 +320,7 @@ export function createBoardLive(
     for (const [place, { code }] of Object.entries(store.get().refusals))
       if (code === 'not-admitted') store.clearRefusal(place)
 
-    whenJoined?.()
-    whenJoined = null
+    endJoinRequest(true)
     return outcome
   }
 
@@ -324,6 +347,8 @@ export function createBoardLive(
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, keepName: true, ...(store.get().viewer.member && { member: true as const }) }),
     join,
+    /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
+    cancelJoin: (): void => endJoinRequest(store.get().me !== null),
     /** Makes this browser's guest and its seat one participant. */
     mergeIntoSeat: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
     /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
@@ -337,11 +362,13 @@ export function createBoardLive(
       outbox.start()
 
       const stopWatchingVisibility = visibility.start()
+      const stopWatchingPresses = presses.start()
       window.addEventListener('online', onOnline)
       window.addEventListener('offline', connection.handleOffline)
 
       return () => {
         stopWatchingVisibility()
+        stopWatchingPresses()
         stopTrackingSeen?.()
         connection.stop()
         outbox.stop()

@@ -1,4 +1,5 @@
 // Not translated in this file: these keys say where a command's refusal is shown.
 
-export const topicPlace = (topicId: string): string => `topic ${topicId}`
+/** The board's one message. Only forms and dialogs show their refusals themselves. */
+export const boardPlace = 'board'
 export const linePlace = (lineId: string): string => `line ${lineId}`

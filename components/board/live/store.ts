@@ -82,10 +82,11 @@ export type BoardState = {
   missed: readonly MissedLine[]
   /** For screen readers. `count` increases each time, so that a repeated text is spoken again. */
   news: { kind: AnnouncementKind; text: string; count: number }
-  /** `joinAsked` counts the commands refused because the viewer must join first. `joinFor` is the latest one's type. */
-  joinAsked: number
-  joinFor: BoardCommand['type'] | null
-  /** The id of the topic that the viewer has just added, while its confirmation toast is shown. Otherwise null. */
+  /** The command that waits until the viewer has joined. */
+  joinFor: BoardCommand | null
+  /** False while the cup, or the thumb vote in its place, is scrolled away. */
+  isCupInSight: boolean
+  /** The id of the topic that the viewer has just added, while its confirmation is shown. Otherwise null. */
   added: Id | null
 }
 
@@ -140,7 +141,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     underway: isMeetingUnderway(first.view, first.meeting ?? null, now()),
     missed: [],
     news: { kind: 'board', text: '', count: 0 },
-    joinAsked: 0,
+    isCupInSight: true,
     joinFor: null,
     added: null,
   }
@@ -313,12 +314,13 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const { [place]: _gone, ...refusals } = state.refusals
       setState({ refusals })
     },
-    /** Moves an error message to the top of the board. Used when the dialog that would show it has closed. */
+    /** Moves an error message to the board's message. Used when the dialog that would show it has closed. */
     moveRefusalToBoard(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
       if (refusal) setState({ refusals: { ...refusals, board: refusal } })
     },
-    askToJoin: (joinFor: BoardCommand['type']): void => setState({ joinAsked: state.joinAsked + 1, joinFor }),
+    setJoinFor: (joinFor: BoardCommand | null): void => setState({ joinFor }),
+    setCupInSight: (isCupInSight: boolean): void => setState({ isCupInSight }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
       setState(added === null ? { added } : { added, news: announcement(t('Your topic is on the board.'), 'own') })

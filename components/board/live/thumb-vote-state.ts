@@ -1,4 +1,4 @@
-import type { TableView } from '#lib/board/view/view'
+import type { RoundView, TableView } from '#lib/board/view/view'
 import type { BoardState } from './store.ts'
 
 /** Whether the room is split and the viewer hasn't chosen a table. Their page then follows table 1. */
@@ -21,4 +21,14 @@ export function isThumbMissing(state: BoardState): boolean {
   const { round, current, settings } = state.view
   const isOpen = round?.open === true && round.id === current?.roundId
   return isOpen && !settings.realThumbs && mayGiveThumb(state) && state.me?.thumb === null
+}
+
+/** The thumb vote on the current topic, from time's up until the topic goes on or ends. */
+export function currentThumbVoteOf({ view }: Pick<BoardState, 'view'>): RoundView | null {
+  return view.round?.id === view.current?.roundId ? view.round : null
+}
+
+/** Moderators may stay without a table, and go from one to the next. */
+export function mustChooseTable(state: BoardState): boolean {
+  return hasNoTableYet(state) && !state.me?.moderator
 }

@@ -1,8 +1,11 @@
 'use client'
 
-import { type ComponentProps, type ReactNode, useState } from 'react'
+import { type ComponentProps, type MouseEvent, type ReactNode, useState } from 'react'
+import { type BoardAction, commandOfAction } from '#components/board/live/actions.ts'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
+import { boardPlace } from '#components/board/live/places.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -25,41 +28,58 @@ function isCommandFromDraft(command: BoardCommand, draft: CommandDraft): boolean
   return Object.entries(draft).every(([key, value]) => given.get(key) === value)
 }
 
-/**
- * A button that runs one command optimistically, and looks busy until the command is saved.
- * @param repeatable - also accepts the second click of a double click, which is otherwise ignored
- * @param once - ignores all clicks while busy. Use it if the button's command changes after each click.
- */
+export type CommandButtonProps = ComponentProps<typeof Button> & {
+  /** Null disables the button, unless it has an `onClick`. */
+  command: CommandDraft | null
+  place?: string
+  /** Ignores all clicks while busy. Use it if the button's command changes after each click. */
+  once?: boolean
+  /** Also accepts the second click of a double click, which is otherwise ignored. */
+  repeatable?: boolean
+}
+
+/** A button that runs one command optimistically, and looks busy until the command is saved. */
 export function CommandButton({
   command: draft,
-  place,
+  place = boardPlace,
   once = false,
   repeatable = false,
+  onClick,
   children,
   ...rest
-}: { command: CommandDraft; place: string; once?: boolean; repeatable?: boolean } & Omit<
-  ComponentProps<typeof Button>,
-  'onClick'
->): ReactNode {
+}: CommandButtonProps): ReactNode {
   const { run } = useBoardLive()
   // A toggle's `command` prop flips right after a click. Remember the clicked command, to stay busy until it is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
-  const busy = useIsCommandPending(
-    place,
-    (command) => isCommandFromDraft(command, draft) || (pressed !== null && isCommandFromDraft(command, pressed)),
+  const busy = useIsCommandPending(place, (command) =>
+    [draft, pressed].some((one) => one && isCommandFromDraft(command, one)),
   )
+  const isDisabled = Boolean(rest['aria-disabled']) || (!draft && !onClick)
+
+  function handleClick(event: MouseEvent<HTMLButtonElement>): void {
+    if (isDisabled || (!repeatable && isSecondClick(event)) || (once && busy)) return
+
+    onClick?.(event)
+    press(draft)
+    if (draft) void run(draft, place)
+  }
+
   return (
-    <Button
-      aria-busy={busy}
-      onClick={(event) => {
-        if (rest['aria-disabled'] || (!repeatable && isSecondClick(event)) || (once && busy)) return
-        press(draft)
-        void run(draft, place)
-      }}
-      {...rest}
-    >
+    <Button aria-busy={busy} {...rest} aria-disabled={isDisabled || undefined} onClick={handleClick}>
       {children}
       <BusyDots on={busy} />
     </Button>
   )
+}
+
+export function useActionCommand(action: BoardAction): CommandDraft | null {
+  return useBoard((state) => commandOfAction(action, state), hasSameJson)
+}
+
+/** The button of an action. It is disabled while the action doesn't apply. */
+export function ActionButton({
+  action,
+  ...rest
+}: { action: BoardAction } & Omit<CommandButtonProps, 'command'>): ReactNode {
+  return <CommandButton variant="secondary" data-key={action} command={useActionCommand(action)} {...rest} />
 }

@@ -3,6 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { ConnectionState } from '#components/board/live/event-stream-connection.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { cx } from '#components/ui/cx.ts'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
@@ -15,19 +17,25 @@ const names = perLanguage(
   }),
 )
 
-export function ConnectionStatus(): ReactNode {
-  const link = useBoard((state) => state.connectionState)
-  const stuck = useBoard((state) => state.stuck)
-  const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)
-  const away = link === 'reconnecting' || (stuck && waiting > 0)
-  const word =
-    stuck && waiting > 0
-      ? t('Offline: {count, plural, one {# change} other {# changes}} waiting', { count: waiting })
-      : names()[link]
-  return (
-    <span className={away ? 'connection away' : link === 'live' ? 'connection on' : 'connection'}>
+/** What is wrong with the connection, or null. */
+export function connectionTroubleOf({ connectionState, stuck, pending }: BoardState): string | null {
+  const count = stuck ? pending.filter(({ state }) => state !== 'saved').length : 0
+  if (count > 0) return t('Offline: {count, plural, one {# change} other {# changes}} waiting', { count })
+
+  return connectionState === 'reconnecting' ? names().reconnecting : null
+}
+
+/** Names trouble with the connection. Otherwise it shows `children`, or without them the connection's state. */
+export function ConnectionStatus({ children }: { children?: ReactNode }): ReactNode {
+  const connection = useBoard((state) => state.connectionState)
+  const trouble = useBoard(connectionTroubleOf)
+  const sign = (
+    <>
       <i aria-hidden="true" />
-      <span className={away ? undefined : 'wide-word'}>{word}</span>
-    </span>
+      <span>{trouble ?? names()[connection]}</span>
+    </>
   )
+  if (trouble) return <span className="connection away">{sign}</span>
+
+  return <span className={cx('connection', connection === 'live' && 'on')}>{children ?? sign}</span>
 }

@@ -4,32 +4,13 @@ import type { Id } from '#lib/board/model/state'
 
 /** What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks. */
 export type DialogKind =
+  | { kind: 'menu' | 'share' | 'people' | 'name' | 'acts' | 'keys' | 'signals' | 'missed' | 'join' }
+  | { kind: 'settings' | 'phase-timer' | 'paper' | 'fresh' | 'tables' | 'choose-table' | 'speakers' }
+  | { kind: 'close' | 'carry-over' | 'edit-takeaway' }
   | { kind: 'propose'; idea?: string }
-  | { kind: 'join'; slug: string; idea: string; voting: boolean }
-  | { kind: 'edit'; topicId: Id }
-  | { kind: 'people' }
-  | { kind: 'name' }
-  | { kind: 'acts'; timeZone: string }
-  | { kind: 'invite'; address: string; slug: string }
-  | { kind: 'tables'; address: string | null; slug: string }
-  | { kind: 'keys' }
-  | { kind: 'signals' }
-  | { kind: 'settings' }
-  | { kind: 'paper' }
-  | { kind: 'merge'; topicId: Id }
-  | { kind: 'fresh' }
-  | {
-      kind: 'confirm'
-      title: string
-      text: string
-      choices: { yes: string; command: CommandDraft }[]
-      /**
-       * `place` is the key of the UI element that shows the command's error. If the command is refused before the
-       * dialog opens, the element with the key `askedAt` shows it instead.
-       */
-      place: string
-      askedAt?: string
-    }
+  | { kind: 'topic' | 'edit' | 'merge'; topicId: Id }
+  | { kind: 'note' | 'edit-note' | 'takeaway'; lineId: Id }
+  | { kind: 'confirm'; title: string; text: string; choices: { yes: string; command: CommandDraft }[] }
 
 export const OpenDialogContext = createContext<(dialog: DialogKind) => void>(() => undefined)
 

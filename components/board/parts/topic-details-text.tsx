@@ -12,15 +12,15 @@ type Props = { details: string; plain: ReactNode }
 const plainTextFallback = { default: ({ plain }: Props): ReactNode => plain }
 const LazyMarkdown = lazy(() => import('./topic-details-markdown.tsx').catch(() => plainTextFallback))
 
-/** Shows plain text at first, and Markdown once the parser has loaded, unless the details are `folded`. */
-export function TopicDetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
+/** Shows plain text at first, and Markdown once the parser has loaded. */
+export function TopicDetailsText({ details }: { details: string }): ReactNode {
   if (!details) return null
   const plain = (
     <p dir={directionOf(details)} className="topic-details">
       <TextWithLinks text={details} />
     </p>
   )
-  return folded || !markdownSyntax.test(details) ? plain : <DeferredMarkdown details={details} plain={plain} />
+  return markdownSyntax.test(details) ? <DeferredMarkdown details={details} plain={plain} /> : plain
 }
 
 function DeferredMarkdown({ details, plain }: Props): ReactNode {

@@ -10,12 +10,10 @@ export const checkedDraftValue = 'on'
 /**
  * Restores a field's unsent value from this tab's storage, and returns a function that saves it. Drafts are per user.
  * With a null key, nothing is stored.
- * @param onRestored - called with the restored text; must be stable
  */
 export function useDraft(
   key: string | null,
   field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>,
-  onRestored?: (text: string) => void,
 ): (text: string) => void {
   const name = useDraftKey(key)
   useEffect(() => {
@@ -25,8 +23,7 @@ export function useDraft(
     if (input.type === 'checkbox') return void Object.assign(input, { checked: true })
     if (input.value !== '') return
     input.value = stored
-    onRestored?.(stored)
-  }, [name, field, onRestored])
+  }, [name, field])
   return (text) => {
     if (name !== null) storeTabDraft(name, text)
   }

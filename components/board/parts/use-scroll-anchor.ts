@@ -4,7 +4,7 @@ import { type RefObject, useEffect } from 'react'
 
 /**
  * Keeps the focused note field at the same screen position while notes, raised hands or notices appear above it. Safari
- * has no scroll anchoring, and other browsers may anchor to the wrong element, so lines.css turns native anchoring off
+ * has no scroll anchoring, and other browsers may anchor to the wrong element, so native anchoring is off
  * while the field has the focus.
  */
 export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): void {
@@ -16,6 +16,7 @@ export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): 
     const setAnchor = ({ target }: FocusEvent): void => {
       const form = target instanceof Element ? target.closest('.line-form') : null
       anchor = form && { form, top: topOf(form) }
+      element.style.overflowAnchor = form ? 'none' : ''
     }
     const resized = new ResizeObserver(() => {
       if (!anchor?.form.contains(document.activeElement)) return

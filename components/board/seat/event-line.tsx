@@ -1,11 +1,12 @@
 'use client'
 
 import { type ReactNode, useSyncExternalStore } from 'react'
-import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import type { BoardEvent } from '#components/board/parts/event-context.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
 import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
+import { cx } from '#components/ui/cx.ts'
 import { meetingHasEnded } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { formatUpcomingDay } from '#lib/date-format'
@@ -57,9 +58,12 @@ function WayToCall({ event }: { event: BoardEvent }): ReactNode {
 
   const isOnline = event.mode === 'online'
   return (
-    <p className="board-line">
+    <p className={cx('board-line', isOnline && isNew && 'call-first')}>
       {isOnline ? t('Not on the call yet?') : t('Not in the room?')}
-      <a href={event.callUrl ?? rsvpPathOf(event)} className={isOnline && isNew ? buttonClass({}) : 'text-link'}>
+      <a
+        href={event.callUrl ?? rsvpPathOf(event)}
+        className={isOnline && isNew ? buttonClass({ size: 'small' }) : 'text-link'}
+      >
         {event.callUrl ? t('Go to the call') : t('Get the link to the call')}
       </a>
     </p>

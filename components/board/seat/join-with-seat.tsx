@@ -42,10 +42,10 @@ export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): Re
 
   return (
     <form className="board-seat needs-script" onSubmit={(event) => void send(event)}>
-      <p className="heading text-title wrap-anywhere">{tRich('Welcome, {name}', { name })}</p>
+      <p className="seat-welcome heading">{tRich('Welcome, {name}', { name })}</p>
       {isClosed ? <p>{t('You took part, so you can read the board’s notes here too.')}</p> : null}
       {needsSignIn ? <p>{whySignInText(refused)}</p> : null}
-      <div className="flex flex-wrap gap-3">
+      <div className="seat-buttons">
         {needsSignIn ? (
           <ButtonLink href={signIn}>{t('Sign in')}</ButtonLink>
         ) : (

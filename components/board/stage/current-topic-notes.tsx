@@ -2,82 +2,56 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { mayWriteNotes } from '#components/board/live/people.ts'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
+import { notesTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
+import { NoteReaders } from '#components/board/topics/note-visibility-hint.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
-import { Button } from '#components/ui/button.tsx'
-import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { PrivateNotesNotice } from './private-notes-notice.tsx'
-import { TimeLeft } from './time-left.tsx'
 
-const sectionId = 'stage-notes'
-
-/** The current topic's notes, beside its timer. The input and the newest note come first, so that both stay visible. */
+/**
+ * The notes of the current topic, or of the one that just ended. The field stays while topics change, so that no one
+ * loses it in the middle of a sentence. It comes first, with the newest note, so that both stay visible.
+ */
 export function CurrentTopicNotes(): ReactNode {
-  const topicId = useBoard(({ view }) => view.current?.topicId ?? '')
-  const title = useBoard(({ index }) => index.topics.get(topicId)?.title)
-  const count = useBoard(({ index }) => index.linesOf.get(topicId)?.length ?? 0)
+  const topic = useBoard(notesTopicOf)
+  const count = useBoard(({ index }) => index.linesOf.get(topic?.id ?? '')?.length ?? 0)
   const withheld = useBoard(({ view }) => view.notesWithheld)
-  const mayWrite = useBoard(({ me }) => me !== null && !me.removed) && !withheld
+  const mayWrite = useBoard(mayWriteNotes) && topic !== undefined
+  const runs = useBoard(mayRunDiscussion)
   const owesThumb = useBoard(isThumbMissing)
-  if (title === undefined) return null
   return (
-    <Card
-      key={topicId}
-      as="section"
-      size="small"
-      id={sectionId}
+    // The column scrolls. Without the field, it has nothing else that a keyboard could reach.
+    <section
       aria-labelledby="notes-title"
-      data-home="stage"
-      className="stage-notes"
+      data-home="notes-title"
+      className={cx('stage-notes', !runs && 'field-on-demand')}
+      tabIndex={mayWrite || count === 0 ? undefined : 0}
     >
-      <div className="notes-head">
-        <h2 id="notes-title">{t('Notes')}</h2>
-        {/* Repeats the topic and the timer, because a phone's keyboard pushes both off the screen. */}
-        <span
-          aria-hidden="true"
-          dir={directionOf(title ?? '')}
-          className="notes-topic fact text-muted"
-          data-title={title}
-        />
-        <TimeLeft />
+      <div className="column-head">
+        <h2 id="notes-title" tabIndex={-1}>
+          {t('Notes')}
+        </h2>
+        <span className="column-count">{count || null}</span>
+        <NoteReaders />
       </div>
-      {mayWrite ? <BoardNoteForm topicId={topicId} title={title} /> : null}
+      {mayWrite ? <BoardNoteForm topicId={topic.id} isMain /> : null}
       {owesThumb ? <p className="note-vote-hint fact">{t('Time’s up. To vote, press Esc, then 1, 2 or 3.')}</p> : null}
+      {topic?.status === 'discussed' ? (
+        <p className="fact text-muted">{t('On “{title}”', { title: bidiIsolate(topic.title) })}</p>
+      ) : null}
       {withheld ? <PrivateNotesNotice /> : null}
       {count === 0 && !withheld ? (
-        <p className="text-muted">
+        <p className="fact text-muted">
           {mayWrite ? t('Worth remembering? Add a note, a takeaway, or a decision.') : t('No notes yet.')}
         </p>
       ) : null}
-      <TopicNoteList topicId={topicId} title={title} bare latestFirst />
-    </Card>
+      {topic ? <TopicNoteList topicId={topic.id} latestFirst /> : null}
+    </section>
   )
-}
-
-/** On phones: focuses the note field, or sends the note if the field has text. CSS shows the matching label. */
-export function WriteOrSendNoteButton(): ReactNode {
-  return (
-    <Button
-      size="small"
-      className="note-button"
-      // Keep the focus in the field, so that the phone's keyboard stays open.
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={focusOrSendNote}
-    >
-      <span>{t('Add a note')}</span>
-      <span>{t('Send note')}</span>
-    </Button>
-  )
-}
-
-function focusOrSendNote(): void {
-  const section = document.getElementById(sectionId)
-  const field = section?.querySelector<HTMLElement>('[data-key="line"]')
-  if (field !== document.activeElement) section?.scrollIntoView({ behavior: 'instant' })
-  // Focus synchronously during the tap, or an iPhone does not open its keyboard.
-  field?.focus()
-  field?.closest('form')?.requestSubmit()
 }

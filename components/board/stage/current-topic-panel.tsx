@@ -1,190 +1,155 @@
 'use client'
 
-import type { ReactNode } from 'react'
-import { setAlertEnabled } from '#components/board/live/alerts.ts'
-import { useBoard } from '#components/board/live/board-provider.tsx'
-import {
-  capitalizeFirst,
-  formatMinutesSeconds,
-  manualOrderSuffix,
-  voteCountText,
-} from '#components/board/live/labels-and-formatting.ts'
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { manualOrderSuffix } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
-import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { currentThumbVoteOf, mustChooseTable } from '#components/board/live/thumb-vote-state.ts'
+import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
-import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
-import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
-import { CarriedOverTopicOrigin } from '#components/board/topics/carried-over-topic-origin.tsx'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
+import { TopicByline, TopicMoreButton, useOpenTopicOnPress } from '#components/board/topics/card.tsx'
 import { MergedTopics } from '#components/board/topics/merged-topics.tsx'
-import { introducerTextOf } from '#components/board/topics/topic-introducer.tsx'
-import { Button } from '#components/ui/button.tsx'
+import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { cx } from '#components/ui/cx.ts'
-import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
-import type { Current, Timebox } from '#lib/board/model/state'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { DiscussionActionBar } from './discussion-action-bar.tsx'
-import { SoundButton } from './sound-button.tsx'
 import { SpeakingQueue } from './speaking-queue.tsx'
 import { LastThumbVoteResult, ThumbVotePanel } from './thumb-vote-panel.tsx'
-import { TopicTimer } from './timer.tsx'
-import { useSecondsLeft } from './use-countdown.ts'
+import { IdleCup, TopicTimer } from './timer.tsx'
 
+/** The café table: the topic as a sticky note, below it the cup or the thumb vote, and at its edge who is speaking. */
 export function CurrentTopicPanel(): ReactNode {
-  const current = useBoard((state) => state.view.current)
-  const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
+  const current = useBoard(({ view }) => view.current)
+  const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? '') ?? nextTopicOf(state))
   return (
-    <section aria-labelledby="stage" data-home="stage" className="card card-act stage">
-      {current && topic ? <CurrentTopic key={current.topicId} current={current} topic={topic} /> : <NextTopic />}
+    <section aria-labelledby="stage" data-home="stage" className="stage">
+      <div className="stage-table">
+        {topic ? <StageNote topic={topic} /> : <NoTopicLeft />}
+        <CupPlace />
+      </div>
+      {current ? <SpeakingQueue /> : <BetweenTopics hasNext={topic !== undefined} />}
     </section>
   )
 }
 
-function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }): ReactNode {
-  const { timebox } = current
-  const author = useBoard((state) => bylineOf(state, topic.id))
-  const intro = useBoard((state) => introducerTextOf(state, topic.id))
-  const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
-  const runs = useBoard(mayRunDiscussion)
-  const controls = useDiscussionControls()
-  const moderation = useModeratorControls()
-  const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
-  const followsTableOne = useBoard(hasNoTableYet)
-  const facts = [
-    followsTableOne ? t('Discussing now at table 1') : t('Discussing now'),
-    topic.votes !== undefined && voteCountText(topic.votes),
-    author,
-    intro,
-  ]
+function upNextTextOf(state: BoardState, { elsewhere, placed }: TopicView): string {
+  const text = hasDiscussedTopic(state) ? t('Up next') : t('Up first')
+  if (elsewhere) return `${text} · ${t('from table {table}', { table: elsewhere })}`
+
+  return placed ? text + manualOrderSuffix() : text
+}
+
+function StageNote({ topic }: { topic: TopicView }): ReactNode {
+  const { id, title, details, status, merged, hidden } = topic
+  const upNext = useBoard((state) => (status === 'open' ? upNextTextOf(state, topic) : null))
+  const openOnPress = useOpenTopicOnPress(id)
   return (
-    <>
-      <div className="stage-top speckled">
-        {moderation ? <moderation.CurrentTopicMenu topic={topic} /> : null}
-        <p className="stage-facts fact text-muted">
-          <AuthorAvatar topic={topic} />
-          <span dir="auto">{facts.filter(Boolean).join(' · ')}</span>
-        </p>
-        <h2 id="stage" tabIndex={-1} dir={directionOf(topic.title)} className={topicTitleClassOf(topic)}>
-          {topic.title}
-        </h2>
-        {topic.hidden ? <HiddenByModeratorNotice id={topic.id} /> : null}
-        <div className={runs ? 'stage-turn moderated' : 'stage-turn'}>
-          <div className="cup-room">
-            <TopicTimer current={current} />
-          </div>
-          {over ? (
-            <ThumbVotePanel timeboxId={timebox.id} />
-          ) : (
-            <div className="stage-timebox text-muted">
-              <p>
-                {timeboxText(timebox)}
-                {timebox.number > 1 ? <TimeSpentOnTopic current={current} spentMs={topic.spentMs} /> : null}
-              </p>
-              <SoundButton />
-              <KeepScreenOnButton />
-              {round ? <LastThumbVoteResult round={round} /> : null}
-            </div>
-          )}
-          <SpeakingQueue topicId={topic.id} />
-          <DiscussionActionBar current={current} />
-        </div>
-        {controls ? <controls.SecondaryDiscussionButtons current={current} /> : null}
+    <StickyNote seed={colorSeedOf(topic)} className="stage-note" onClick={openOnPress}>
+      <p className={upNext ? 'stage-label' : 'sr-only'}>{upNext ?? t('Discussing now')}</p>
+      <h2
+        id="stage"
+        tabIndex={-1}
+        dir={directionOf(title)}
+        className={cx('stage-title heading-tight', title.length > 70 && 'long', hidden && 'hidden-words')}
+      >
+        {title}
+      </h2>
+      <TopicDetailsText details={details} />
+      {merged ? <MergedTopics merged={merged} /> : null}
+      {hidden ? <HiddenByModeratorNotice id={id} /> : null}
+      <div className="topic-meta">
+        <TopicByline topic={topic} />
+        <TopicMoreButton topic={topic} />
       </div>
-      <div className="stage-details">
-        {topic.carried ? <CarriedOverTopicOrigin topic={topic} carried={topic.carried} /> : null}
-        <TopicDetailsText details={topic.details} />
-        {topic.merged ? <MergedTopics intoId={topic.id} merged={topic.merged} whole /> : null}
-      </div>
-    </>
+    </StickyNote>
   )
 }
 
-/** The CSS classes of a topic's title. A long title gets a smaller font, so that the buttons stay visible. */
-function topicTitleClassOf({ title, hidden }: TopicView): string {
-  return cx('stage-title heading-tight', title.length > 60 && 'long', hidden && 'hidden-words')
+function noTopicLeftTextsOf(state: BoardState): { title: string; hint: string } {
+  const hint = t('Still time? Propose another topic.')
+  if (state.view.topics.some(({ status }) => status === 'discussing')) return { title: t('No topics are left.'), hint }
+  if (hasDiscussedTopic(state)) return { title: t('We’ve covered everything.'), hint }
+
+  return { title: t('No topics yet.'), hint: t('Propose one to get started.') }
 }
 
-/** The time spent on this topic, without pauses. */
-function TimeSpentOnTopic({ current, spentMs }: { current: Current; spentMs: number }): ReactNode {
-  const { timebox, clockStartedAt } = current
-  const left = useSecondsLeft(timebox) * 1000
-  const running = timebox.endsAt === null || clockStartedAt === null ? 0 : timebox.endsAt - clockStartedAt - left
-  return ` · ${t('{duration} so far', { duration: formatMinutesSeconds(spentMs + Math.max(0, running)) })}`
-}
-
-function timeboxText({ number, lengthMs }: Timebox): string {
-  const minutes = lengthMs / 60_000
-  if (Number.isInteger(minutes))
-    return number === 1 ? t('{minutes}-minute timebox', { minutes }) : t('{minutes}-minute extension', { minutes })
-  const duration = formatMinutesSeconds(lengthMs)
-  return number === 1 ? t('{duration} timebox', { duration }) : t('{duration} extension', { duration })
-}
-
-function NextTopic(): ReactNode {
-  const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
-  const intro = useBoard((state) => capitalizeFirst(introducerTextOf(state, next?.id ?? '')))
-  const runs = useBoard(mayRunDiscussion)
-  const controls = useDiscussionControls()
-  const moderation = useModeratorControls()
-  const split = useBoard(({ view }) => view.tables !== undefined)
-  const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
-  const anyDiscussed = useBoard((state) => state.view.topics.some((topic) => topic.status === 'discussed'))
-  // Show the last thumb vote only if its result was "move on". Any other result would seem to be about the next topic.
-  const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
-  if (!next)
-    return (
-      <div className="stage-top speckled">
-        <EmptyCupDrawing className="w-28" />
-        <h2 id="stage" tabIndex={-1} className="stage-title heading-tight">
-          {othersTalk ? t('No topics are left.') : anyDiscussed ? t('We’ve covered everything.') : t('No topics yet.')}
-        </h2>
-        <p className="text-muted">
-          {anyDiscussed || othersTalk ? t('Still time? Propose another topic.') : t('Propose one to get started.')}
-        </p>
-        {anyDiscussed && !othersTalk && moderation ? <moderation.CloseBoardButton /> : null}
-        {round ? <LastThumbVoteResult round={round} /> : null}
-        {controls ? <controls.StartTopicButtons topicId={undefined} /> : null}
-      </div>
-    )
+function NoTopicLeft(): ReactNode {
+  const { title, hint } = useBoard(noTopicLeftTextsOf, hasSameJson)
   return (
-    <div className="stage-top speckled">
-      <p className="fact text-muted">
-        {anyDiscussed ? t('Up next') : t('Up first')}
-        {next.elsewhere
-          ? ` · ${t('from table {table}', { table: next.elsewhere })}`
-          : next.placed
-            ? manualOrderSuffix()
-            : ''}
-      </p>
-      <h2 id="stage" tabIndex={-1} dir={directionOf(next.title)} className={topicTitleClassOf(next)}>
-        {next.title}
+    <div className="stage-empty">
+      <h2 id="stage" tabIndex={-1} className="stage-title heading-tight">
+        {title}
       </h2>
-      {next.votes === undefined ? null : <p className="fact text-muted">{voteCountText(next.votes)}</p>}
-      {intro ? <p className="fact text-muted">{intro}</p> : null}
-      <EmptyCupDrawing className="my-3 w-32" />
-      {controls ? <controls.StartTopicButtons topicId={next.id} /> : null}
-      {runs ? null : (
-        <p className="text-muted">
-          {split
-            ? t('Anyone at this table can press “Run this table” and start it.')
-            : t('The moderator will start this topic.')}
-        </p>
-      )}
-      {round ? <LastThumbVoteResult round={round} /> : null}
+      <p>{hint}</p>
     </div>
   )
 }
 
-/** The "Keep screen on" toggle for phones, so that their users don't miss a thumb vote. */
-function KeepScreenOnButton(): ReactNode {
-  const on = useAlertEnabled('screen')
-  if (on === null) return null
+function CupPlace(): ReactNode {
+  const mustChoose = useBoard(mustChooseTable)
+  const tables = useTableComponents()
+  const place = useReportCupInSight()
   return (
-    <Button size="small" variant="quiet" className="screen-button" onClick={() => void setAlertEnabled('screen', !on)}>
-      {on ? t('Let screen sleep') : t('Keep screen on')}
-    </Button>
+    <div ref={place} className="cup-place">
+      {mustChoose && tables ? <tables.TableQuestion /> : <CupOrThumbs />}
+    </div>
+  )
+}
+
+export function CupOrThumbs(): ReactNode {
+  const current = useBoard(({ view }) => view.current)
+  const round = useBoard(currentThumbVoteOf)
+  if (round) return <ThumbVotePanel key={round.id} round={round} />
+
+  return (
+    <div className="cup-room">
+      {current ? <TopicTimer key={current.topicId} current={current} /> : <IdleCup className="board-cup" />}
+    </div>
+  )
+}
+
+/** Tells the store whether most of the element is between the header and the bar. */
+function useReportCupInSight(): RefObject<HTMLDivElement | null> {
+  const { store } = useBoardLive()
+  const place = useRef<HTMLDivElement>(null)
+
+  useEffect(() => {
+    if (!place.current) return
+
+    const threshold = 0.5
+    const report: IntersectionObserverCallback = (entries) =>
+      store.setCupInSight((entries.at(-1)?.intersectionRatio ?? 0) >= threshold)
+    const observer = new IntersectionObserver(report, { threshold, rootMargin: '-64px 0px' })
+    observer.observe(place.current)
+    return () => observer.disconnect()
+  }, [store])
+
+  return place
+}
+
+function whoStartsTextOf(state: BoardState): string {
+  if (mayRunDiscussion(state)) return t('Start when everyone’s ready, or pick another topic.')
+
+  return state.view.tables
+    ? t('Anyone at this table can press “Run this table” and start it.')
+    : t('The moderator will start this topic.')
+}
+
+function BetweenTopics({ hasNext }: { hasNext: boolean }): ReactNode {
+  const whoStarts = useBoard(whoStartsTextOf)
+  // Show the last thumb vote only if its result was "move on". Any other result would seem to be about the next topic.
+  const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
+  return (
+    <div className="stage-edge between-topics">
+      {hasNext ? <p className="text-muted">{whoStarts}</p> : null}
+      {round ? <LastThumbVoteResult round={round} /> : null}
+    </div>
   )
 }

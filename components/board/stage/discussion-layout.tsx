@@ -1,22 +1,49 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ParkedTopics, TopicList } from '#components/board/topics/list.tsx'
-import type { Instant } from '#lib/board/model/state'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
+import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
+import { FoldedTopics, useTopicIds } from '#components/board/topics/list.tsx'
+import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { t } from '#lib/translation/t'
 import { CurrentTopicNotes } from './current-topic-notes.tsx'
 import { CurrentTopicPanel } from './current-topic-panel.tsx'
 import { TopicQueue } from './topic-queue.tsx'
 
-/** The board during the discussion, in three columns. On a phone the current topic and its notes come first. */
-export function DiscussionLayout({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
+/** The board during the discussion, in three columns. In a narrow window the current topic and its notes come first. */
+export function DiscussionLayout(): ReactNode {
+  const tables = useTableComponents()
   return (
     <div className="board-body board-discussing">
       <CurrentTopicPanel />
+      <UpNextLine />
       <CurrentTopicNotes />
-      <TopicQueue until={until} timeZone={timeZone} />
-      <TopicList status="discussed" title={t('Discussed')} empty={t('Topics we’ve discussed show up here.')} />
-      <ParkedTopics />
+      <div className="board-queue">
+        <TopicQueue />
+        <div className="board-folds">
+          {tables ? <tables.OtherTablesTopics /> : null}
+          <FoldedTopics status="parked" Notes={CollapsibleTopicNotes} />
+          <FoldedTopics status="discussed" Notes={CollapsibleTopicNotes} />
+          <OwnVotesSummary />
+        </div>
+      </div>
     </div>
+  )
+}
+
+/** Stands for the queue in a narrow window, where that is below the notes. */
+function UpNextLine(): ReactNode {
+  const title = useBoard((state) => state.view.current && nextTopicOf(state)?.title)
+  const { length: count } = useTopicIds('open')
+  return (
+    <p className="up-next">
+      <span className="text-muted">{title ? t('Up next') : t('To discuss')}</span>
+      <bdi className="truncate">{title}</bdi>
+      <a href="#list-open" className="touch">
+        {count > 0 ? t('All {count}', { count }) : t('Propose a topic')}
+      </a>
+    </p>
   )
 }

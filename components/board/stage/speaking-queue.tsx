@@ -1,64 +1,52 @@
 'use client'
 
+import { Hand } from 'lucide'
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { raisedHandsOf } from '#components/board/live/people.ts'
+import { MoreButton } from '#components/board/parts/more-button.tsx'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
-import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
-import { raisedHandsOf } from './raise-hand-button.tsx'
 
-export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
+/** Who is speaking and who is next, in a row that keeps its height. */
+export function SpeakingQueue(): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => raisedHandsOf(view), haveSameItems)
-  const takesPart = useBoard(({ me }) => me !== null && !me.removed)
-  const controls = useDiscussionControls()
-  const waiting = hands.length > 0
-  const several = hands.length > 1
+  const runs = useBoard(mayRunDiscussion)
+  const joined = useBoard(({ me }) => me !== null)
+  const [next] = hands
   return (
-    // A long list scrolls, so it must be focusable for keyboard users.
-    <section aria-labelledby="speakers" className="speakers" tabIndex={several ? 0 : undefined}>
-      <h3 id="speakers" className={waiting && !speaker ? 'speakers-title' : 'sr-only'}>
-        {waiting && !speaker ? t('Waiting to speak') : t('Speaking')}
-      </h3>
-      {speaker ? (
-        <p className="speaker">
-          <PersonAvatar id={speaker.id} />
-          <span>{tRich('{name} is speaking', { name: <bdi>{speaker.name}</bdi> })}</span>
-        </p>
-      ) : null}
-      {waiting ? (
-        <ol className="hands">
-          {hands.map((person) => (
-            <li key={person.id}>
-              {controls ? (
-                <controls.RaisedHandButtons topicId={topicId} person={person} />
-              ) : (
-                <>
-                  <PersonName person={person} />
-                  <PersonStatus id={person.id} fresh={false} />
-                </>
-              )}
-            </li>
-          ))}
-        </ol>
-      ) : null}
-      {several ? (
-        <p className="fact text-muted">
-          {controls ? t('New voices go first. Pick a name to skip ahead.') : t('New voices go first.')}
-        </p>
-      ) : null}
-      {takesPart && !speaker && !waiting ? (
-        <p className="speakers-advice text-muted">
-          {controls
-            ? t('Raised hands show up here.')
-            : t('Raise your hand to speak, and add a note when something’s worth remembering.')}
-        </p>
-      ) : null}
-      <RefusalMessage place="hands" />
+    <section aria-label={t('Speaking')} className="stage-edge speakers">
+      {speaker ? <PersonAvatar id={speaker.id} /> : <Icon of={Hand} size={20} />}
+      <div className="speakers-text">
+        {speaker ? <p className="speaker">{tRich('{name} is speaking', { name: <bdi>{speaker.name}</bdi> })}</p> : null}
+        {!speaker && next ? <p className="speaker">{t('Waiting to speak')}</p> : null}
+        {next ? (
+          <p className="next-speakers">
+            {nextSpeakersText(
+              <>
+                <PersonName person={next} />
+                {runs ? <PersonStatus id={next.id} /> : null}
+              </>,
+              hands.length - 1,
+            )}
+          </p>
+        ) : null}
+        {speaker || next ? null : (
+          <p className="text-muted">
+            {joined ? t('Raised hands show up here.') : t('Join the board to see who’s here.')}
+          </p>
+        )}
+      </div>
+      {runs || next ? <MoreButton label={t('Raised hands')} dialog={{ kind: 'speakers' }} /> : null}
     </section>
   )
+}
+
+function nextSpeakersText(name: ReactNode, count: number): ReactNode {
+  return count > 0 ? tRich('Next: {name} and {count} more', { name, count }) : tRich('Next: {name}', { name })
 }

@@ -1,109 +1,152 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { ThumbsDown, ThumbsUp } from 'lucide'
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { commandOfAction } from '#components/board/live/actions.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { thumbChoices } from '#components/board/live/labels-and-formatting.ts'
+import { formatMinutesSeconds, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
+import { boardPlace } from '#components/board/live/places.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { hasNoTableYet, isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import {
-  thumbVotePrompt,
+  nextExtensionSeconds,
   thumbVoteResultText,
   thumbVoteRuleText,
   thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
-import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import type { Id } from '#lib/board/model/state'
+import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
+import { openDialogSelector } from '#components/board/shortcuts/handle-shortcut.ts'
+import { PeopleDots } from '#components/board/voting/voting-progress.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import type { ThumbValue } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { useSecondsUntil } from './use-countdown.ts'
 
-export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
-  const { run } = useBoardLive()
-  const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
-  const own = useBoard((state) => state.me?.thumb ?? null)
-  const runs = useBoard(mayRunDiscussion)
-  const question = useBoard((state) => thumbVotePrompt(state.view))
-  const rule = useBoard((state) => thumbVoteRuleText(state.view))
-  const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
+/** The thumb vote and then its result, in the cup's place. */
+export function ThumbVotePanel({ round }: { round: RoundView }): ReactNode {
   const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
   const lacksTable = useBoard(hasNoTableYet)
-  const open = round?.open === true
-  const counts = open ? null : (round?.tally ?? null)
-  const heading = (
-    <h3 id="thumbs-title" className="thumbs-title">
-      {result ?? t('Another sip?')}
-    </h3>
-  )
-  if (realThumbs)
-    return (
-      <div className="thumbs">
-        {heading}
-        <p>{t('Show your thumb: up for more time, down to move on.')}</p>
-      </div>
-    )
+  const heading = useFocusWhenVoteOpens()
   return (
     <div className="thumbs">
-      {heading}
-      <p className="fact text-muted">
-        {round && !open ? (
-          thumbVoteTurnoutText(round)
-        ) : (
-          <>
-            <span className="thumbs-question">{question}</span> {rule}
-          </>
-        )}
-      </p>
-      {open && lacksTable ? <p>{t('Choose your table to vote.')}</p> : null}
-      <fieldset
-        className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
-        aria-labelledby="thumbs-title"
-        hidden={lacksTable && !counts}
-      >
-        {thumbChoices().map(({ value, sign, word, accessibleLabel }) => (
-          <button
-            key={value}
-            type="button"
-            className={counts ? `thumb counted thumb-${value}` : 'thumb'}
-            data-key={`thumb-${value}`}
-            aria-pressed={own === value}
-            aria-label={counts ? `${accessibleLabel}: ${counts[value]}` : accessibleLabel}
-            aria-disabled={open ? undefined : true}
-            onClick={() => void run({ type: 'thumb', timeboxId, value }, 'thumbs')}
-          >
-            <span aria-hidden="true">
-              {sign}
-              {counts ? ` ${counts[value]}` : null}
-            </span>
-            {word}
-          </button>
-        ))}
-      </fieldset>
-      <p className="fact text-muted">{round ? <ThumbVoteStatus round={round} runs={runs} /> : t('One moment…')}</p>
-      {open && round.tally ? <TallyRow tally={round.tally} /> : null}
-      <RefusalMessage place="thumbs" />
+      <div className="thumbs-head">
+        <h2 ref={heading} id="thumbs-title" tabIndex={-1} className="thumbs-title">
+          <ThumbVoteTitle round={round} />
+        </h2>
+        <ThumbVoteSeconds round={round} />
+      </div>
+      {realThumbs ? (
+        <p className="thumbs-instead">{t('Show your thumb: up for more time, down to move on.')}</p>
+      ) : (
+        <>
+          {round.open && lacksTable ? (
+            <p className="thumbs-instead">{t('Choose your table to vote.')}</p>
+          ) : (
+            <ThumbButtons round={round} titleId="thumbs-title" />
+          )}
+          <ThumbVoteStatus round={round} />
+        </>
+      )}
     </div>
   )
 }
 
-/** Shows how long the thumb vote stays open or, once it is closed, when its result takes effect. */
-function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
-  const closesIn = useSecondsUntil(round.open ? round.endsAt : null)
-  const actsIn = useSecondsUntil(round.actsAt)
-  const isSplit = useBoard(({ view }) => view.tables !== undefined)
-  if (round.open) {
-    const closes =
-      closesIn > 0
-        ? t('closes in {seconds, plural, one {# second} other {# seconds}}', { seconds: closesIn })
-        : t('counting votes')
-    return (
-      <>
-        {thumbVoteTurnoutText(round)}
-        <span className="thumbs-countdown">{round.endsAt === null ? '' : ` · ${closes}`}</span>
-      </>
-    )
+/**
+ * Moves the focus to the vote's heading, so that the thumbs are one Tab away: screen readers keep the keys 1 to 3 for
+ * themselves. It leaves alone whoever is typing or has a menu open.
+ */
+function useFocusWhenVoteOpens(): RefObject<HTMLHeadingElement | null> {
+  const { store } = useBoardLive()
+  const heading = useRef<HTMLHeadingElement>(null)
+
+  useEffect(() => {
+    const page = heading.current?.ownerDocument
+    const isBusy = page?.activeElement?.closest('form') || page?.querySelector(`${openDialogSelector}, .dropdown-items`)
+    if (!isBusy && isThumbMissing(store.get())) heading.current?.focus({ preventScroll: true })
+  }, [store])
+
+  return heading
+}
+
+export function ThumbVoteTitle({ round }: { round: RoundView }): ReactNode {
+  return useBoard(({ view }) => {
+    if (!round.open) return thumbVoteResultText(round, view)
+
+    const minutes = nextExtensionSeconds(view) / 60
+    return Number.isInteger(minutes)
+      ? t('{minutes, plural, one {# more minute?} other {# more minutes?}}', { minutes })
+      : t('Another {duration}?', { duration: formatMinutesSeconds(nextExtensionSeconds(view) * 1000) })
+  })
+}
+
+/** How long the vote stays open or, once it is closed, until its result takes effect. */
+export function ThumbVoteSeconds({ round }: { round: RoundView }): ReactNode {
+  const until = round.open ? round.endsAt : round.actsAt
+  const seconds = useSecondsUntil(until)
+  return until === null ? null : <span className="thumb-seconds">{formatMinutesSeconds(seconds * 1000)}</span>
+}
+
+export function ThumbButtons({ round, titleId }: { round: RoundView; titleId: string }): ReactNode {
+  const { run, store } = useBoardLive()
+  const own = useBoard(({ me }) => me?.thumb)
+  const { open, tally } = round
+
+  function vote(value: ThumbValue): void {
+    const command = commandOfAction(`thumb-${value}`, store.get())
+    if (command) void run(command, boardPlace)
   }
-  if (actsIn > 0) return countdownText(actsIn, runs, isSplit)
-  return round.actsAt === null ? (runs ? t('It’s your call.') : '') : t('One moment…')
+
+  return (
+    <fieldset className="thumbs-row needs-script" aria-labelledby={titleId}>
+      {thumbChoices().map(({ value, word, accessibleLabel }) => (
+        <button
+          key={value}
+          type="button"
+          className={`thumb thumb-${value}`}
+          data-key={`thumb-${value}`}
+          aria-pressed={own === value}
+          aria-label={tally ? `${accessibleLabel}: ${tally[value]}` : accessibleLabel}
+          aria-disabled={open ? undefined : true}
+          onClick={() => vote(value)}
+        >
+          <span aria-hidden="true">
+            <Icon of={value === 'down' ? ThumbsDown : ThumbsUp} size={32} />
+            {tally?.[value]}
+          </span>
+          {word}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
+function ThumbVoteStatus({ round }: { round: RoundView }): ReactNode {
+  const hint = useBoard((state) => thumbVoteHintOf(state, round))
+  const mayStop = useActionCommand('stop-countdown') !== null
+  return (
+    <div className="thumbs-status">
+      <p className="font-semibold">
+        <PeopleDots filled={round.thumbs} total={Math.max(round.headCount, round.thumbs)} />
+        {thumbVoteTurnoutText(round)}
+      </p>
+      {mayStop ? (
+        <ActionButton action="stop-countdown" size="small">
+          {t('Stop countdown')}
+        </ActionButton>
+      ) : (
+        <p>{hint}</p>
+      )}
+    </div>
+  )
+}
+
+function thumbVoteHintOf(state: BoardState, { open, actsAt }: RoundView): string {
+  if (open) return thumbVoteRuleText(state.view)
+  if (actsAt === null) return mayRunDiscussion(state) ? t('It’s your call.') : ''
+
+  return state.view.tables ? t('Unless the table decides otherwise') : t('Unless the moderator decides otherwise')
 }
 
 export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode {
@@ -126,16 +169,4 @@ function TallyRow({ tally }: { tally: Tally }): ReactNode {
       ))}
     </ul>
   )
-}
-
-function countdownText(seconds: number, runs: boolean, isSplit: boolean): string {
-  if (runs)
-    return t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless you decide otherwise', { seconds })
-  return isSplit
-    ? t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless the table decides otherwise', {
-        seconds,
-      })
-    : t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless the moderator decides otherwise', {
-        seconds,
-      })
 }

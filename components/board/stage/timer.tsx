@@ -1,10 +1,13 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
+import { durationText, formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { TimerCup } from '#components/ui/timer-cup.tsx'
+import { EmptyCup, TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
@@ -13,11 +16,8 @@ import { useSecondsLeft } from './use-countdown.ts'
 export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
-  // In a split room, everyone seated at the table counts as present, because connections aren't counted per table.
-  const seated = useBoard(({ view, table }) => view.tables?.[(table ?? 1) - 1]?.people)
-  const people = useBoard((state) => seated ?? Math.max(state.view.counts.people, state.present))
-  const present = useBoard((state) => seated ?? state.present)
-  const round = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round : null))
+  const { people, present } = useBoard(peopleAtTableOf, hasSameJson)
+  const round = useBoard(currentThumbVoteOf)
   const paused = timebox.endsAt === null
   const over = seconds === 0 && !paused
   useLastMinuteAnnouncement(seconds, timebox, !paused)
@@ -39,9 +39,21 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
       total={ring.total}
       filled={ring.filled}
       over={over}
-      {...(paused && { note: t('paused') })}
+      note={paused ? t('paused') : t('of {duration}', { duration: durationText(Math.round(timebox.lengthMs / 1000)) })}
     />
   )
+}
+
+/** The empty cup, between topics and after them. */
+export function IdleCup({ className }: { className: string }): ReactNode {
+  const { people, present } = useBoard(peopleAtTableOf, hasSameJson)
+  return <EmptyCup className={className} total={people} filled={present} />
+}
+
+function peopleAtTableOf({ view, table, present }: BoardState): { people: number; present: number } {
+  // In a split room, everyone seated at the table counts as present, because connections aren't counted per table.
+  const seated = view.tables?.[(table ?? 1) - 1]?.people
+  return { people: seated ?? Math.max(view.counts.people, present), present: seated ?? present }
 }
 
 export function presenceText(present: number, people: number): string {

@@ -1,51 +1,74 @@
 'use client'
 
+import { Clock } from 'lucide'
 import type { ReactNode } from 'react'
-import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
-import { TopicList } from '#components/board/topics/list.tsx'
+import { capitalizeFirst } from '#components/board/live/labels-and-formatting.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { ProposeButton } from '#components/board/topics/choosing-head.tsx'
+import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
+import { TopicList, useCardSize, useTopicIds } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Instant } from '#lib/board/model/state'
+import type { TopicsThatFit } from '#lib/board/view/topic-time-estimates'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
-import { useTopicsThatFitBeforeEnd } from './use-event-end.ts'
+import { useEventEnd, useTopicsThatFitBeforeEnd } from './use-event-end.ts'
 
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
-export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
-  const line = useTopicsThatFitBeforeEnd(until)
-  const tables = useTableComponents()
-  const hourCycle = useHourCycle()
-  const ids = useBoard(
-    ({ view }) => view.topics.filter(({ status, elsewhere }) => status === 'open' && !elsewhere).map(({ id }) => id),
-    haveSameItems,
-  )
-  const end = until === null ? '' : formatTime(new Date(until), timeZone, hourCycle)
-  const fitting = line?.fits.length ?? 0
-  const all = line !== null && fitting === line.waiting
-  const below = ids.indexOf(line?.fits.at(-1) ?? '') + 1
-  const item = line && (
-    <li key="finish-line" className="finish-line fact">
-      {fitting === 0
-        ? t('We probably won’t get to these by {time}', { time: end })
-        : t('We probably won’t get past here by {time}', { time: end })}
-    </li>
-  )
+export function TopicQueue(): ReactNode {
+  const ids = useTopicIds('open')
+  const size = useCardSize(ids.length) === 'rows' ? 'rows' : 'queue'
+  const isSplit = useBoard(({ view }) => view.tables !== undefined)
+  const isPlaced = useBoard(({ view }) => view.topics.some(({ placed }) => placed))
+  const until = useEventEnd(useBoardEvent())
+  const estimate = useTopicsThatFitBeforeEnd(until)
+
+  const isShort = until !== null && estimate !== null && estimate.fits.length < estimate.waiting
+  const below = ids.indexOf(estimate?.fits.at(-1) ?? '') + 1
+  const line = isShort ? { below, item: <FinishLine until={until} isFirst={below === 0} /> } : undefined
+  const facts = [estimate?.waiting && timeForText(estimate), isPlaced && t('in the moderator’s order')]
+    .filter(Boolean)
+    .join(' · ')
   return (
-    <TopicList
-      status="open"
-      title={t('To discuss')}
-      empty={tables ? t('No topics left at this table.') : t('No topics left. Propose one.')}
-      aside={
-        line && line.waiting > 0
-          ? all
-            ? t('Time for all of these')
-            : t('Time for {count} of {total}', { count: fitting, total: line.waiting })
-          : undefined
-      }
-      line={line && !all ? { below, item } : undefined}
-    >
-      {tables ? <tables.OtherTablesTopics /> : null}
-    </TopicList>
+    <section aria-labelledby="list-open" data-home="list-open">
+      <div className="column-head">
+        <h2 id="list-open" tabIndex={-1}>
+          {t('To discuss')}
+        </h2>
+        <span className="column-count">{ids.length || null}</span>
+        <ProposeButton />
+      </div>
+      <TopicList ids={ids} size={size} line={line} isSortable Notes={CollapsibleTopicNotes} />
+      {ids.length === 0 ? (
+        <p className="queue-facts">
+          {isSplit ? t('No topics left at this table.') : t('No topics left. Propose one.')}
+        </p>
+      ) : null}
+      {ids.length > 0 && facts ? (
+        <p className="queue-facts">
+          <Icon of={Clock} size={18} />
+          {capitalizeFirst(facts)}
+        </p>
+      ) : null}
+    </section>
+  )
+}
+
+function timeForText({ fits, waiting }: TopicsThatFit): string {
+  return fits.length === waiting
+    ? t('Time for all of these')
+    : t('Time for {count} of {total}', { count: fits.length, total: waiting })
+}
+
+function FinishLine({ until, isFirst }: { until: Instant; isFirst: boolean }): ReactNode {
+  const time = formatTime(new Date(until), useBoardEvent().timeZone, useHourCycle())
+  return (
+    <li className="finish-line fact">
+      {isFirst
+        ? t('We probably won’t get to these by {time}', { time })
+        : t('We probably won’t get past here by {time}', { time })}
+    </li>
   )
 }

@@ -3,6 +3,7 @@
 import { type ReactNode, type SyntheticEvent, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -14,8 +15,9 @@ import { t } from '#lib/translation/t'
 const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/** `address` is the board's short link. It is null on a practice board, which has no cards or walls. */
-export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
+export function SplitTablesForm(): ReactNode {
+  // A practice board has no short link, and so no cards or walls.
+  const { slug, joinAddress: address } = useBoardEvent()
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
   const [count, choose] = useState(
@@ -110,7 +112,6 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
         dir="auto"
         className="input"
         placeholder={t('Name (optional)')}
-        maxLength={30}
         autoComplete="off"
         value={typed ?? saved}
         onChange={(event) => setTyped(event.target.value)}

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
+import { boardPlace } from '#components/board/live/places.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -12,10 +13,10 @@ import type { TableView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */
-export function TableList({ folded = false, onChosen }: { folded?: boolean; onChosen?: () => void }): ReactNode {
+export function TableList({ onChosen }: { onChosen?: () => void }): ReactNode {
   const tables = useBoard(({ view }) => view.tables)
   return (
-    <ul className={cx('table-list', folded && 'folded')}>
+    <ul className="table-list">
       {tables?.map((table) => (
         <li key={table.id}>
           <TableButton table={table} onChosen={onChosen} />
@@ -34,7 +35,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   const label = useBoard(({ view }) => tableLabelOf(view, number))
   const waits = needsManualThumbDecision(table)
   function choose(): void {
-    if (!own) void run({ type: 'sit', table: number }, 'table')
+    if (!own) void run({ type: 'sit', table: number }, boardPlace)
     onChosen?.()
   }
   return (

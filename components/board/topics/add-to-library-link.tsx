@@ -1,7 +1,8 @@
 'use client'
 
+import { Library } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -16,9 +17,10 @@ export function AddToLibraryLink({ address }: { address: string }): ReactNode {
       .catch(() => undefined)
   }, [address])
   return (
-    <TextLink href={slug ? paths.resource(slug) : paths.organizeNewResource(address)} className="fact">
+    <a href={slug ? paths.resource(slug) : paths.organizeNewResource(address)} className="menu-item">
+      <Icon of={Library} size={18} />
       {slug ? t('In the library') : t('Add to library')}
       <span className="sr-only">: {address}</span>
-    </TextLink>
+    </a>
   )
 }

@@ -1,147 +1,168 @@
 'use client'
 
-import { ChevronDown, TriangleAlert } from 'lucide'
-import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
+import { Pencil, TriangleAlert } from 'lucide'
+import { type FormEvent, type ReactNode, useCallback, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { normalizeNoteInput, noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
+import { normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
+import { tooLongText } from '#components/board/parts/too-long.ts'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
+import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { t } from '#lib/translation/t'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
+import { NoteKindSelect, NoteTopicSelect } from './note-selects.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
 import { type LineDraft, noteDraftName, useNoteDraft } from './use-note-draft.ts'
 
-type Props = { topicId: Id; title: string; line?: LineView; onDone?: () => void }
+type Props = {
+  topicId: Id
+  /** The note to edit. */
+  line?: LineView
+  /** For the board's main note field, which stays while topics change, and can also write to the previous topic. */
+  isMain?: boolean
+  onDone?: () => void
+}
+
+const emptyDraft: LineDraft = { kind: 'note', text: '' }
 
 /** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
-export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNode {
-  const { run, store } = useBoardLive()
+export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
+  const { run, store, boardId } = useBoardLive()
   const input = useRef<HTMLInputElement>(null)
-  const [refusal, setError] = useState<{ message: string; byBoard: boolean } | null>(null)
-  const [kind, setKind] = useState<LineKind>(line?.kind ?? 'note')
-  const [assigned, assign] = useState({ ownerId: line?.ownerId, due: line?.due, round: 0 })
-  const restoreDraft = useCallback(({ kind, text, ownerId, due }: LineDraft) => {
-    const field = input.current
-    if (field?.value !== '') return
-    field.value = text
-    setKind(kind)
-    assign(({ round }) => ({ ownerId, due, round: round + 1 }))
-  }, [])
-  const saveLineDraft = useNoteDraft(line ? null : noteDraftName(topicId), restoreDraft)
-  const errorId = useId()
-  const editing = line !== undefined
-  // Not translated: a key.
-  const place = line ? linePlace(line.id) : `lines ${topicId}`
-  const busy = useIsCommandPending(place) && editing
-  // The store clears a refusal once it no longer applies, and the form's error then disappears too.
-  const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
-  const error = refusal && (refusalStillApplies || !refusal.byBoard) ? refusal.message : null
+  const [draft, setDraft] = useState<LineDraft>(line ?? emptyDraft)
+  const [wasFocused, setFocused] = useState(false)
+  const hintId = useId()
 
-  useEffect(() => {
-    if (editing) input.current?.focus()
-  }, [editing])
+  const restoreIfEmpty = useCallback((stored: LineDraft) => {
+    if (input.current?.value !== '') return
+
+    input.current.value = stored.text
+    setDraft(stored)
+  }, [])
+  const draftName = noteDraftName(isMain ? boardId : topicId)
+  const storeDraft = useNoteDraft(line ? null : draftName, restoreIfEmpty)
+
+  // A note stays with the topic on which it was begun.
+  const target = useBoard(({ index }) => index.topics.get(draft.topicId ?? '') ?? index.topics.get(topicId))
+  const targetId = target?.id ?? topicId
+
+  const place = line ? linePlace(line.id) : draftName
+  const busy = useIsCommandPending(place) && line !== undefined
+  const refusal = useBoard(({ refusals }) => refusals[place]?.message)
+  const error = tooLongText(draft.text, TEXT_LIMITS.note) ?? refusal
+
+  function save(next: LineDraft): void {
+    setDraft(next)
+    storeDraft(next)
+  }
+
+  function handleChange({ currentTarget }: FormEvent<HTMLFormElement>): void {
+    const typed = readBoardNoteForm(currentTarget, targetId)
+    const { topicId: _chosen, ...withoutTopic } = typed
+    save(typed.text ? typed : withoutTopic)
+    store.clearRefusal(place)
+  }
 
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
-    const { text: typed, kind, ...assignment } = readBoardNoteForm(event.currentTarget)
-    const content = normalizeNoteInput(kind, typed)
-    const { text } = content
-    if (!text) return
-    if (content.kind === 'link' && findUrls(text).length === 0) {
-      setError({ message: missingUrlMessage(), byBoard: false })
-      store.announce(missingUrlMessage())
-      input.current?.focus()
-      return
-    }
-    setError(null)
+    const typed = readBoardNoteForm(event.currentTarget, targetId)
     const field = input.current
+    // The Add button disappears with the text, and the next keys must not become shortcuts.
+    field?.focus()
+    if (!field || !typed.text.trim()) return
+
+    const problem = problemOf(typed)
+    if (problem) return store.refuse(place, { code: 'invalid', message: problem })
+
     if (!line) {
-      if (field) field.value = ''
-      saveLineDraft({ kind, text: '' })
-      setKind('note')
-      assign(({ round }) => ({ ownerId: undefined, due: undefined, round: round + 1 }))
+      field.value = ''
+      save(emptyDraft)
     }
-    const command = line
-      ? { type: 'edit-line' as const, lineId: line.id, ...content, ...assignment }
-      : { type: 'add-line' as const, topicId, ...content, ...assignment }
-    const outcome = await run(command, place)
-    if (outcome.ok) {
-      onDone?.()
-      return
+
+    if ((await run(noteCommandOf(typed, line), place)).ok) {
+      store.announce(t('Note saved.'))
+      return onDone?.()
     }
-    setError({ message: outcome.refusal.message, byBoard: true })
-    if (!input.current) store.moveRefusalToBoard(place)
-    if (field?.value !== '') return
-    const refused = { kind, text, ...assignment }
-    restoreDraft(refused)
-    saveLineDraft(refused)
+
+    if (!field.isConnected) store.moveRefusalToBoard(place)
+    if (field.value === '') storeDraft(typed)
+    restoreIfEmpty(typed)
   }
 
+  const isInUse = line !== undefined || draft.text !== ''
   return (
     <form
-      className="line-form needs-script"
+      className={cx('line-form needs-script', (isInUse || wasFocused) && 'in-use')}
+      onFocus={() => setFocused(true)}
       noValidate
-      onInput={(event) => saveLineDraft(readBoardNoteForm(event.currentTarget))}
+      onChange={handleChange}
       onSubmit={(event) => void send(event)}
     >
-      <input
-        ref={input}
-        name="text"
-        dir="auto"
-        className="input"
-        maxLength={500}
-        autoComplete="off"
-        enterKeyHint="send"
-        data-key={line ? undefined : 'line'}
-        placeholder={line ? undefined : t('Add a note')}
-        aria-label={line ? t('Note') : t('Add a note to {title}', { title })}
-        aria-invalid={error ? true : undefined}
-        aria-describedby={error ? errorId : line ? undefined : `${errorId}-readers`}
-        defaultValue={line?.text}
-        onKeyDown={(event) => {
-          if (event.key === 'Escape' && line) onDone?.()
-        }}
-      />
-      <span className="select">
-        <select
-          name="kind"
-          aria-label={t('Kind of note')}
+      <div className="line-field">
+        <Icon of={Pencil} size={18} />
+        <input
+          ref={input}
+          name="text"
+          dir="auto"
           className="input"
-          value={kind}
-          onChange={(event) => setKind(event.target.value as LineKind)}
-        >
-          {Object.entries(noteKindLabels()).map(([one, label]) => (
-            <option key={one} value={one}>
-              {label}
-            </option>
-          ))}
-        </select>
-        <Icon of={ChevronDown} />
-      </span>
-      <SendButton variant="secondary" busy={busy}>
-        {line ? t('Save') : t('Add')}
-      </SendButton>
-      {kind === 'action' ? (
-        <OwnerAndDueDateFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />
-      ) : null}
-      {line ? null : <NoteVisibilityHint id={`${errorId}-readers`} />}
+          autoComplete="off"
+          enterKeyHint="send"
+          data-key={isMain ? 'line' : undefined}
+          placeholder={t('Add a note')}
+          aria-label={line ? t('Note') : t('Add a note to {title}', { title: target?.title ?? '' })}
+          aria-invalid={error ? true : undefined}
+          aria-describedby={hintId}
+          defaultValue={line?.text}
+        />
+      </div>
       {error ? (
-        <p id={errorId} className="refusal">
+        <p id={hintId} className="refusal">
           <Icon of={TriangleAlert} />
           <span>{error}</span>
         </p>
       ) : null}
+      {isInUse ? (
+        <>
+          {isMain ? <NoteTopicSelect chosenId={targetId} /> : null}
+          <NoteKindSelect kind={draft.kind} />
+          <SendButton variant="secondary" busy={busy}>
+            {line ? t('Save') : t('Add')}
+          </SendButton>
+          {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
+        </>
+      ) : null}
+      {error ? null : <NoteVisibilityHint id={hintId} hidden={!isInUse} />}
     </form>
   )
 }
 
-function readBoardNoteForm(form: HTMLFormElement): LineDraft {
+type TypedNote = LineDraft & { topicId: Id }
+
+function readBoardNoteForm(form: HTMLFormElement, topicId: Id): TypedNote {
   const data = new FormData(form)
-  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readActionOwnerAndDueDate(data) }
+  return {
+    topicId: String(data.get('topicId') ?? topicId),
+    kind: (data.get('kind') ?? 'note') as LineKind,
+    text: String(data.get('text')),
+    ...readActionOwnerAndDueDate(data),
+  }
+}
+
+function problemOf({ kind, text }: LineDraft): string | null {
+  if (kind === 'link' && findUrls(text).length === 0) return missingUrlMessage()
+
+  return tooLongText(text, TEXT_LIMITS.note)
+}
+
+function noteCommandOf({ topicId, kind, text, ...assignment }: TypedNote, line: LineView | undefined): CommandDraft {
+  const content = { ...normalizeNoteInput(kind, text), ...assignment }
+  return line ? { type: 'edit-line', lineId: line.id, ...content } : { type: 'add-line', topicId, ...content }
 }

@@ -13,12 +13,19 @@ const dragThresholdPx = 4
 /** While dragging within `near` px of the screen's top or bottom, each pointer move scrolls the page by `step` px. */
 const autoScroll = { near: 96, step: 14 }
 
-/** Starts to drag the card that contains `handle`. Other cards stay in place; the one under the pointer is marked. */
-export function startDraggingTopicCard(handle: Element, start: Pointer): Drag | null {
-  const card = handle.closest<HTMLElement>('.topic')
-  const list = card?.parentElement
-  if (!card || !list) return null
-  const startScroll = scrollY
+/** Starts to drag a card. Other cards stay in place; the one under the pointer is marked. */
+export function startDraggingTopicCard(card: HTMLElement, start: Pointer): Drag | null {
+  const list = card.parentElement
+  if (!list) return null
+
+  // In a wide window, the discussion's queue scrolls instead of the page.
+  const column = list.closest('.board-queue')
+  const scrolled = () => scrollY + (column?.scrollTop ?? 0)
+  const scroll = (top: number): void => {
+    scrollBy(0, top)
+    column?.scrollBy(0, top)
+  }
+  const startScroll = scrolled()
   let dragging = false
   let over: { card: HTMLElement; side: Drop['side'] } | null = null
 
@@ -33,7 +40,7 @@ export function startDraggingTopicCard(handle: Element, start: Pointer): Drag | 
     const cards = [...(list?.querySelectorAll<HTMLElement>(':scope > .topic') ?? [])]
     const at = cards.findIndex((other) => other !== card && containsPoint(other.getBoundingClientRect(), x, y))
     const found = cards[at]
-    return found ? { card: found, side: at < cards.indexOf(card as HTMLElement) ? 'before' : 'after' } : null
+    return found ? { card: found, side: at < cards.indexOf(card) ? 'before' : 'after' } : null
   }
 
   return {
@@ -41,10 +48,10 @@ export function startDraggingTopicCard(handle: Element, start: Pointer): Drag | 
       const [x, y] = [clientX - start.clientX, clientY - start.clientY]
       if (!dragging && Math.hypot(x, y) < dragThresholdPx) return
       dragging = true
-      if (clientY < autoScroll.near) scrollBy(0, -autoScroll.step)
-      if (clientY > innerHeight - autoScroll.near) scrollBy(0, autoScroll.step)
+      if (clientY < autoScroll.near) scroll(-autoScroll.step)
+      if (clientY > innerHeight - autoScroll.near) scroll(autoScroll.step)
       card.dataset.dragged = 'true'
-      card.style.translate = `${x}px ${y + scrollY - startScroll}px`
+      card.style.translate = `${x}px ${y + scrolled() - startScroll}px`
       markDropTarget(dropTargetAt(clientX, clientY))
     },
     end() {

@@ -3,6 +3,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { mayPropose } from '#components/board/live/people.ts'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
@@ -23,7 +24,7 @@ export function EarlierTopics(): ReactNode {
   const { joinOnTyping: joinEarly } = useBoardLive()
   const { waiting } = useEarlierTopics()
   const headId = useId()
-  const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)
+  const proposing = useBoard(mayPropose)
   const here = useBoard(
     ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
     haveSameItems,
@@ -37,10 +38,10 @@ export function EarlierTopics(): ReactNode {
   const shown = all ? left : left.slice(0, initialCount)
   if (!proposing || left.length === 0) return <RefusalMessage place="earlier" />
   return (
-    <div className="earlier needs-script">
+    <>
       <RefusalMessage place="earlier" />
       <details
-        className="fold"
+        className="fold earlier needs-script"
         open={opened}
         data-home={headId}
         onToggle={(event) => {
@@ -64,7 +65,7 @@ export function EarlierTopics(): ReactNode {
           </Button>
         ) : null}
       </details>
-    </div>
+    </>
   )
 }
 

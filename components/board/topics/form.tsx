@@ -1,221 +1,177 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useRef, useState } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Refusal } from '#components/board/live/command-outbox.ts'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
+import { isModerator, takesPart } from '#components/board/live/people.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
+import { tooLongText } from '#components/board/parts/too-long.ts'
 import { Button } from '#components/ui/button.tsx'
-import { cx } from '#components/ui/cx.ts'
-import { Checkbox, TextArea } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
+import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import { t } from '#lib/translation/t'
 import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
+import { AnonymousCheckbox, TopicDetailsField } from './topic-option-fields.tsx'
 import { TopicTitleField } from './topic-title-field.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
+import { emptyTopicDraft, type TopicDraft, useTopicDraft } from './use-topic-draft.ts'
 
 type Props = {
-  scope: string
+  /** `page` is the field above the topics. It also keeps the ids unique. */
+  scope: 'page' | 'dialog'
   topicId?: Id
   /** The prefilled title, when the user came through a link in the library. */
   idea?: string
-  onDone?: () => void
-  onCancel?: () => void
+  /** Tells whether the form has text, or a topic that is being sent. Must be stable. */
+  onWriting?: (isWriting: boolean) => void
+  close?: () => void
 }
 
-/** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
-export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props): ReactNode {
-  const live = useBoardLive()
-  const { boardId, store } = live
-  const topic = useBoard((state) => (topicId ? state.index.topics.get(topicId) : undefined))
-  const proposing = useBoard((state) => state.view.proposing)
-  const [offered, offer] = useState(idea)
-  const [typed, type] = useState(topic?.title ?? idea)
-  const found = useSimilarTopics(topicId ? '' : typed)
-  const similar = found.components
-  const element = useRef<HTMLFormElement>(null)
-  const [refusal, setRefusal] = useState<Refusal | null>(null)
+/** Proposes a topic, or edits one. Drafts survive a reload. */
+export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props): ReactNode {
+  const { run, store, joinOnTyping } = useBoardLive()
+  const [first] = useState(() => ({ ...emptyTopicDraft, title: idea, ...store.get().index.topics.get(topicId ?? '') }))
+  const { draft, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
+  const [offersPopular, offerPopular] = useState(false)
+
   // Not translated: a key.
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
   const busy = useIsCommandPending(place)
-  // The store clears a refusal once it no longer applies, and the form's error then disappears too.
-  const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
-  const shown = refusal && (refusal.code === missingTitleCode || refusalStillApplies) ? refusal : null
-  const [titleField, detailsField] = [useRef<HTMLTextAreaElement>(null), useRef<HTMLTextAreaElement>(null)]
-  // Not translated: a storage key.
-  const draftNameOf = (field: string) => (topicId ? null : `topic ${boardId} ${field}`)
-  const saveTitle = useDraft(draftNameOf('title'), titleField, type)
-  const saveDetails = useDraft(draftNameOf('details'), detailsField)
-  const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
-  const anonymousBox = useRef<HTMLInputElement>(null)
-  const saveCheckbox = useDraft(draftNameOf('anonymous'), anonymousBox)
-  const saveAnonymous = (anonymous: boolean): void => saveCheckbox(anonymous ? checkedDraftValue : '')
+  const errors = errorsOf(
+    draft,
+    useBoard(({ refusals }) => refusals[place]),
+  )
+  useEffect(() => () => store.clearRefusal(place), [store, place])
 
-  function saveFormDraft({ title, details, anonymous }: TopicFormValues): void {
-    saveTitle(title)
-    saveDetails(details)
-    saveAnonymous(anonymous)
+  const isWriting = busy || draft.title !== '' || draft.details !== ''
+  useEffect(() => onWriting?.(isWriting), [isWriting, onWriting])
+
+  async function send(typed: TopicDraft): Promise<void> {
+    const problem = problemOf(typed)
+    if (problem) {
+      store.refuse(place, { code: 'invalid', message: problem.message, fields: { [problem.field]: [problem.message] } })
+      return fields[problem.field].current?.focus()
+    }
+
+    // A visitor's text stays in the field while they are asked for their name.
+    const clearsAtOnce = !topicId && store.get().me !== null
+    const sent = run(topicCommandOf(typed, topicId), place)
+    offerPopular(false)
+    fill(clearsAtOnce ? emptyTopicDraft : typed)
+
+    if ((await sent).ok) return clearsAtOnce ? close?.() : discard()
+
+    if (!fields.title.current) store.moveRefusalToBoard(place)
+    // Put the text back, unless something new has been typed already.
+    if (read().title === '') fill(typed)
   }
 
-  async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
+  function discard(): void {
+    fill(emptyTopicDraft)
+    offerPopular(false)
+    close?.()
+  }
+
+  function handleInput(): void {
+    saveTyped()
+    store.clearRefusal(place)
+    if (!topicId) joinOnTyping()
+  }
+
+  function handleSubmit(event: FormEvent): void {
     event.preventDefault()
-    const form = event.currentTarget
-    const { title, details, anonymous } = readTopicForm(form)
-    if (!title) {
-      const message = t('Enter a topic first.')
-      setRefusal({ code: missingTitleCode, message, fields: { title: [message] } })
-      store.announce(message)
-      focusField(form, 'title')
-      return
-    }
-    await submitTopic(form, { title, details, anonymous })
+    void send(read())
   }
 
-  /** Sends the topic and clears the form optimistically. If the topic is refused, its text is put back. */
-  async function submitTopic(form: HTMLFormElement, { title, details, anonymous }: TopicFormValues): Promise<void> {
-    setRefusal(null)
-    const command = topicId
-      ? { type: 'edit-topic' as const, topicId, title, details }
-      : { type: 'propose' as const, title, details, ...(anonymous && { anonymous: true as const }) }
-    const sent = live.run(command, place)
-    if (!topicId) {
-      offer('')
-      form.reset()
-      type('')
-      saveFormDraft(emptyValues)
-    }
-    const outcome = await sent
-    if (outcome.ok) {
-      onDone?.()
-      return
-    }
-    setRefusal(outcome.refusal)
-    if (!element.current) store.moveRefusalToBoard(place)
-    focusField(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
-    // Restore the text, unless something new has been typed already.
-    restoreFieldIfEmpty(form, 'title', title)
-    type(String(new FormData(form).get('title')))
-    restoreFieldIfEmpty(form, 'details', details)
-    if (anonymousBox.current && anonymous) anonymousBox.current.checked = true
-    saveFormDraft({
-      title: titleField.current?.value ?? title,
-      details: detailsField.current?.value ?? details,
-      anonymous: anonymousBox.current?.checked ?? anonymous,
-    })
-  }
-
-  function proposePopular(title: string): void {
-    if (!element.current) return
-    void submitTopic(element.current, { ...readTopicForm(element.current), title })
-  }
-
-  /** Discards the draft after a vote for a similar topic. */
-  function discardDraft(): void {
-    offer('')
-    element.current?.reset()
-    if (titleField.current) titleField.current.value = ''
-    saveFormDraft(emptyValues)
-    titleField.current?.focus()
-    setRefusal(null)
-    type('')
-    onDone?.()
-  }
-
-  if (!topicId && !proposing) return <p className="text-muted">{t('This board isn’t taking new topics right now.')}</p>
+  const isMainButton = !useBoard((state) => isModerator(state) || !takesPart(state)) || scope === 'dialog'
+  const sendButton = (
+    <SendButton busy={busy} variant={isMainButton ? 'primary' : 'secondary'}>
+      {topicId ? t('Save') : t('Propose')}
+    </SendButton>
+  )
   return (
     <form
-      ref={element}
-      className={cx('grid grid-cols-1 gap-4 wrap-anywhere', !topicId && 'proposes')}
+      className={`topic-form topic-form-${scope} needs-script`}
       noValidate
-      onInput={topicId ? undefined : live.joinOnTyping}
-      onSubmit={(event) => void send(event)}
+      onInput={handleInput}
+      onSubmit={handleSubmit}
     >
-      <div className="relative">
-        <TopicTitleField
-          ref={titleField}
-          scope={scope}
-          text={typed}
-          onType={(text) => {
-            type(text)
-            saveTitle(text)
-          }}
-          defaultValue={topic?.title ?? offered}
-          errors={shown ? (shown.fields?.title ?? (shown.fields ? [] : [shown.message])) : []}
-        />
-        {similar ? <similar.SimilarTopicsJumpButton id={`${scope}-similar`} found={found} /> : null}
-      </div>
-      <TextArea
-        ref={detailsField}
+      <TopicTitleField
+        ref={fields.title}
         scope={scope}
-        name="details"
-        label={t('Details')}
-        hint={t('You can use Markdown.')}
-        optional
-        rows={2}
-        maxLength={2000}
-        className="topic-details-input"
-        defaultValue={topic?.details}
-        onInput={(event) => saveDetails(event.currentTarget.value)}
-        errors={shown?.fields?.details}
+        text={draft.title}
+        defaultValue={first.title}
+        errors={errors.title}
+        onFocus={() => offerPopular(true)}
+        onClick={() => offerPopular(true)}
       />
-      {topicId || isChathamHouse ? null : (
-        <Checkbox
-          ref={anonymousBox}
+      {scope === 'page' ? sendButton : null}
+      <div className="topic-options">
+        <TopicDetailsField
+          ref={fields.details}
           scope={scope}
-          name="anonymous"
-          onChange={(event) => saveAnonymous(event.currentTarget.checked)}
-          label={t('Post anonymously')}
-          hint={t('No one on the board sees your name, not even moderators.')}
+          defaultValue={first.details}
+          errors={errors.details}
+          isFolded={scope === 'page' && !draft.details}
         />
-      )}
-      <div className="flex flex-wrap gap-3">
-        <SendButton busy={busy}>{topicId ? t('Save') : t('Propose')}</SendButton>
-        {onCancel ? (
-          <Button
-            variant="secondary"
-            onClick={() => {
-              saveFormDraft(emptyValues)
-              onCancel()
-            }}
-          >
+        {topicId ? null : <AnonymousCheckbox ref={fields.anonymous} scope={scope} isChecked={draft.anonymous} />}
+      </div>
+      {scope === 'dialog' ? (
+        <div className="flex flex-wrap gap-3">
+          {sendButton}
+          <Button variant="secondary" onClick={discard}>
             {t('Cancel')}
           </Button>
-        ) : null}
-      </div>
-      {similar ? (
-        <similar.SimilarTopics id={`${scope}-similar`} found={found} onVoted={discardDraft} onLeave={onDone} />
+        </div>
       ) : null}
-      {topicId || typed.trim() !== '' ? null : <PopularTopicSuggestions onPropose={proposePopular} />}
+      {topicId ? null : (
+        // Safari doesn't focus a pressed button. Without `tabIndex`, the focus would leave the form, which hides this.
+        <div className="topic-suggestions" tabIndex={-1}>
+          <SimilarToTyped typed={draft.title} onVoted={discard} onLeave={close} />
+          {offersPopular && draft.title.trim() === '' ? (
+            <PopularTopicSuggestions onPropose={(title) => void send({ ...read(), title })} />
+          ) : null}
+        </div>
+      )}
     </form>
   )
 }
 
-/** The error code for a missing title. The form checks this itself, without asking the server. */
-const missingTitleCode = 'untitled'
+type SimilarProps = { typed: string; onVoted: () => void; onLeave: (() => void) | undefined }
 
-type TopicFormValues = { title: string; details: string; anonymous: boolean }
+function SimilarToTyped({ typed, ...callbacks }: SimilarProps): ReactNode {
+  const found = useSimilarTopics(typed)
+  return found.components ? <found.components.SimilarTopics found={found} {...callbacks} /> : null
+}
 
-const emptyValues: TopicFormValues = { title: '', details: '', anonymous: false }
+function topicCommandOf(draft: TopicDraft, topicId: Id | undefined): CommandDraft {
+  const text = { title: draft.title.trim().replaceAll('\n', ' '), details: draft.details.trim() }
+  if (topicId) return { type: 'edit-topic', topicId, ...text }
 
-function readTopicForm(form: HTMLFormElement): TopicFormValues {
-  const data = new FormData(form)
-  const text = (name: string) => String(data.get(name) ?? '').trim()
-  return {
-    title: text('title').replaceAll('\n', ' '),
-    details: text('details'),
-    anonymous: data.get('anonymous') !== null,
+  return { type: 'propose', ...text, ...(draft.anonymous && { anonymous: true as const }) }
+}
+
+type TextField = 'title' | 'details'
+
+/** Why the topic can't be sent, as far as the form can tell. */
+function problemOf(draft: TopicDraft): { field: TextField; message: string } | null {
+  if (!draft.title.trim()) return { field: 'title', message: t('Enter a topic first.') }
+
+  for (const field of ['title', 'details'] as const) {
+    const message = tooLongText(draft[field], TEXT_LIMITS[field])
+    if (message) return { field, message }
   }
+  return null
 }
 
-/** Focuses a field, unless the user has moved on to something else. */
-function focusField(form: HTMLFormElement, name: string): void {
-  const field = form.elements.namedItem(name)
-  const here = form.contains(document.activeElement) || document.activeElement === document.body
-  if (here && field instanceof HTMLElement) field.focus()
-}
-
-function restoreFieldIfEmpty(form: HTMLFormElement, name: string, text: string): void {
-  const field = form.elements.namedItem(name)
-  if (field instanceof HTMLTextAreaElement && field.value === '') field.value = text
+/** A text that is too long is named as soon as it is pasted. A refusal that names no field is shown at the title. */
+function errorsOf(draft: TopicDraft, refusal: Refusal | undefined): Record<TextField, string[]> {
+  const refused = refusal && (refusal.fields ?? { title: [refusal.message] })
+  const errorsAt = (field: TextField) => {
+    const tooLong = tooLongText(draft[field], TEXT_LIMITS[field])
+    return tooLong ? [tooLong] : (refused?.[field] ?? [])
+  }
+  return { title: errorsAt('title'), details: errorsAt('details') }
 }

@@ -44,18 +44,11 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
   if (!topic && merging) return null
   if (!topic || topic.merged || others.length === 0)
     return (
-      <>
-        <p>
-          {topic?.merged
-            ? t('Other topics are merged into this one. Unmerge them first, or merge the other way around.')
-            : t('There’s no other topic to merge it with.')}
-        </p>
-        <div>
-          <Button variant="secondary" onClick={close}>
-            {t('Close')}
-          </Button>
-        </div>
-      </>
+      <p>
+        {topic?.merged
+          ? t('Other topics are merged into this one. Unmerge them first, or merge the other way around.')
+          : t('There’s no other topic to merge it with.')}
+      </p>
     )
   return (
     <form className="grid gap-4" onSubmit={(event) => void merge(event)}>

@@ -1,16 +1,31 @@
 'use client'
 
+import { Globe, Lock } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Settings } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
-export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
+export function NoteVisibilityHint({ id, hidden = false }: { id: string; hidden?: boolean }): ReactNode {
   const words = useBoard(({ view }) => noteVisibilityText(view.settings, view.locked))
   const { practice } = useBoardLive()
   return (
-    <p id={id} className="col-span-full text-fine text-muted">
+    <p id={id} hidden={hidden} className="readers-hint">
       {practice ? t('Practice notes aren’t saved. Only you see them.') : words}
+    </p>
+  )
+}
+
+/** Who can read the notes, in a few words. */
+export function NoteReaders(): ReactNode {
+  const isPrivate = useBoard(({ view }) => view.settings.notesHidden)
+  const { practice } = useBoardLive()
+  const readers = isPrivate ? t('Only for people who take part') : t('Anyone on the web can read these')
+  return (
+    <p className="note-readers">
+      <Icon of={isPrivate || practice ? Lock : Globe} size={14} />
+      {practice ? t('Only you see these') : readers}
     </p>
   )
 }

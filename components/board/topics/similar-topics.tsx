@@ -15,7 +15,6 @@ type SimilarOnBoard = Found['here'][number]
 type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }
 
 type SimilarTopicsProps = {
-  id: string
   found: Found
   /** Called when the user votes for a similar topic instead of proposing their own. */
   onVoted: () => void
@@ -27,10 +26,10 @@ type SimilarTopicsProps = {
  * Lists topics like the one being typed, from this board, past notes and the library. The list is below the form's
  * buttons, so that they don't move when it appears.
  */
-export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: SimilarTopicsProps): ReactNode {
+export function SimilarTopics({ found: { here, earlier }, ...callbacks }: SimilarTopicsProps): ReactNode {
   if (here.length + earlier.length === 0) return null
   return (
-    <section id={id} tabIndex={-1} aria-label={t('Similar topics')} className="similar">
+    <section aria-label={t('Similar topics')} className="similar">
       {here.length > 0 ? (
         <div>
           <p className="similar-title">{t('Already on this board')}</p>
@@ -61,17 +60,6 @@ export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: Si
   )
 }
 
-/** A button that jumps to the similar topics below, which an on-screen keyboard may cover. */
-export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: string; found: Found }): ReactNode {
-  const count = here.length + earlier.length
-  if (count === 0) return null
-  return (
-    <button type="button" className="similar-cue fact" onClick={() => document.getElementById(id)?.focus()}>
-      {t('{count} similar below', { count })}
-    </button>
-  )
-}
-
 function whenDiscussedText(day: string | null): string {
   return day === null
     ? t('We talked about this')
@@ -88,8 +76,11 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
   const shown = known ?? title
   const word = voted ? t('You voted for this') : t('Go to topic')
   const vote = (): void => {
-    void castVote(live, topicId)
-    live.store.announce(t('You voted for {title}. Your own topic wasn’t added.', { title: bidiIsolate(shown) }))
+    void castVote(
+      live,
+      topicId,
+      t('You voted for {title}. Your own topic wasn’t added.', { title: bidiIsolate(shown) }),
+    )
     onVoted()
   }
   const show = ({ currentTarget }: MouseEvent): void => {

@@ -4,16 +4,15 @@ import type { ComponentProps, KeyboardEvent, ReactNode } from 'react'
 import { Field } from '#components/ui/field.tsx'
 import { t } from '#lib/translation/t'
 
-type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
+type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue' | 'onFocus' | 'onClick'> & {
   scope: string
   errors: string[]
   /** What the field holds now. An invisible copy of it sets the height, as some browsers lack `field-sizing`. */
   text: string
-  onType: (text: string) => void
 }
 
 /** The field for a topic's title. It wraps and grows, but holds one line of text: Enter sends its form. */
-export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props): ReactNode {
+export function TopicTitleField({ scope, errors, text, ...rest }: Props): ReactNode {
   return (
     <Field scope={scope} name="title" label={t('What should we talk about?')} errors={errors}>
       {(control) => (
@@ -24,14 +23,13 @@ export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props)
             {...control}
             dir="auto"
             className="input"
-            maxLength={140}
+            placeholder={t('A question, or a problem')}
             autoComplete="off"
             enterKeyHint="send"
-            {...(scope === 'side' && { 'data-key': 'propose' })}
+            {...(scope === 'page' && { 'data-key': 'propose' })}
             onKeyDown={submitOnEnter}
             onInput={({ currentTarget: field }) => {
               if (/[\n\t]/.test(field.value)) joinLines(field)
-              onType(field.value)
             }}
           />
         </div>

@@ -5,7 +5,7 @@ import { readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.t
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
-export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'ownerId' | 'due'>
+export type LineDraft = { kind: LineKind; text: string; topicId?: string } & Pick<LineView, 'ownerId' | 'due'>
 
 /** Stores an unsent note in this tab, like `useDraft`. A null key stores nothing. `onRestored` must be stable. */
 export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) => void): (draft: LineDraft) => void {
@@ -28,5 +28,5 @@ export function parseNoteDraft(stored: string): LineDraft {
   return { kind: 'note', text: stored }
 }
 
-// Not translated: a key.
-export const noteDraftName = (topicId: string): string => `line ${topicId}`
+// Not translated: a key. `id` is the board's for the field beside the current topic, and else the topic's.
+export const noteDraftName = (id: string): string => `line ${id}`

@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
@@ -19,8 +20,6 @@ export function ownVotesByTopicOf({
     return votes > 0 ? [{ id, title, votes }] : []
   })
 }
-
-const hasSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 export function OwnVotesSummary(): ReactNode {
   const receipt = useBoard(ownVotesByTopicOf, hasSameJson)

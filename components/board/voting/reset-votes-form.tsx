@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { boardPlace } from '#components/board/live/places.ts'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
 
@@ -22,7 +23,7 @@ export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
         <Button
           onClick={() => {
             close()
-            void run({ type: 'fresh-ballots' }, 'phase')
+            void run({ type: 'fresh-ballots' }, boardPlace)
           }}
         >
           {t('Reset votes')}

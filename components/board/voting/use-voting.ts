@@ -2,10 +2,15 @@
 
 import { useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { votesLeftText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
-import { topicPlace } from '#components/board/live/places.ts'
+import { boardPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
+
+/** Shown nowhere: the viewer didn't ask for these commands, which must not replace the board's message. */
+const donePlace = 'done'
 
 /**
  * Marks the viewer as done voting once they have no votes left. This is the browser's job. If the server set the mark,
@@ -15,7 +20,7 @@ export function markDoneIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 's
   const { me, view } = store.get()
   if (view.phase !== 'voting' || !view.voting || !me || me.done || me.votesLeft > 0) return
 
-  void run({ type: 'set-done', done: true }, 'done')
+  void run({ type: 'set-done', done: true }, donePlace)
 }
 
 /** When the voting phase starts, marks the viewer as done if they had already used all their votes. */
@@ -28,23 +33,37 @@ export function useMarkEarlyVoterDone(): void {
   }, [voting, live])
 }
 
+export function ownVoteCount({ me }: BoardState, topicId: Id): number {
+  return me?.votes.filter((id) => id === topicId).length ?? 0
+}
+
 /** Votes for a topic. If that was the viewer's last vote, it also marks them as done voting. */
-export async function castVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
-  const { ok } = await live.run({ type: 'vote', topicId }, topicPlace(topicId))
-  if (ok) markDoneIfNoVotesLeft(live)
+export async function castVote(
+  live: Pick<BoardLive, 'run' | 'store'>,
+  topicId: Id,
+  confirmation = t('Voted.'),
+): Promise<void> {
+  const { ok } = await live.run({ type: 'vote', topicId }, boardPlace)
+  if (!ok) return
+
+  announceVotesLeft(live, confirmation)
+  markDoneIfNoVotesLeft(live)
 }
 
 /** Takes a vote back. Also clears the voter's "done" state, since they now have a vote to use. */
-export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, topicId: Id): void {
-  const had = store.get().me?.votes.includes(topicId) === true
+export function takeVoteBack(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): void {
+  const { run, store } = live
+  const had = ownVoteCount(store.get(), topicId) > 0
 
-  void run({ type: 'unvote', topicId }, topicPlace(topicId))
-  if (had && store.get().me?.done) void run({ type: 'set-done', done: false }, 'done')
+  void run({ type: 'unvote', topicId }, boardPlace).then(
+    ({ ok }) => ok && announceVotesLeft(live, t('Vote taken back.')),
+  )
+  if (had && store.get().me?.done) void run({ type: 'set-done', done: false }, donePlace)
 }
 
-export function useVoting(topicId: Id): { vote: () => void; takeBack: () => void } {
-  const live = useBoardLive()
-  return { vote: () => void castVote(live, topicId), takeBack: () => takeVoteBack(live, topicId) }
+/** Some screen readers don't speak a button's new name. */
+function announceVotesLeft({ store }: Pick<BoardLive, 'store'>, confirmation: string): void {
+  store.announce(`${confirmation} ${votesLeftText(store.get().me?.votesLeft ?? 0)}.`)
 }
 
 export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {

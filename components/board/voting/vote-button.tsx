@@ -1,21 +1,16 @@
 'use client'
 
-import { type ReactNode, useId, useRef } from 'react'
-import { useBoard } from '#components/board/live/board-provider.tsx'
-import { topicPlace } from '#components/board/live/places.ts'
+import { Check, Minus, Plus } from 'lucide'
+import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { BusyDots } from '#components/ui/busy-dots.tsx'
-import { Button } from '#components/ui/button.tsx'
+import { isSecondClick } from '#components/board/parts/command-button.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { Icon } from '#components/ui/icon.tsx'
 import { refusalMessages } from '#lib/board/model/refusals'
-import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { t, tIn } from '#lib/translation/t'
-import { useVoting } from './use-voting.ts'
-
-export function ownVoteCount({ me }: BoardState, topicId: Id): number {
-  return me?.votes.filter((id) => id === topicId).length ?? 0
-}
+import { castVote, ownVoteCount, takeVoteBack } from './use-voting.ts'
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
 function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
@@ -23,115 +18,83 @@ function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
   return me?.votesLeft === 0 ? refusalMessages()['no-votes-left'][1] : ''
 }
 
-const isVote = ({ type }: BoardCommand): boolean => type === 'vote' || type === 'unvote'
-
 type Props = {
   topicId: Id
   title: string
   /** True for a hidden or parked topic, which keeps its votes but accepts no more. */
-  hidden: boolean
+  isUnavailable: boolean
 }
 
-/** A toggle, or separate Vote and Take back buttons if several votes per topic are allowed. */
-export function VoteButton(props: Props): ReactNode {
-  const voting = useBoard((state) => state.view.voting)
-  const stacking = useBoard((state) => state.view.settings.stacking)
-  const own = useBoard((state) => ownVoteCount(state, props.topicId))
-  if (!voting) return null
-  return stacking ? <MultiVoteButtons {...props} own={own} /> : <ToggleVoteButton {...props} own={own} />
-}
-
-function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
-  const { vote, takeBack } = useVoting(topicId)
-  const busy = useIsCommandPending(topicPlace(topicId), isVote)
+/** “+ Vote” and “✓ Voted”, or “− 2 +” if several votes per topic are allowed. All are equally wide. */
+export function VoteButton({ topicId, title, isUnavailable }: Props): ReactNode {
+  const live = useBoardLive()
+  const mode = useBoard(({ view }) => view.voting && (view.settings.stacking ? 'several' : 'one'))
+  const own = useBoard((state) => ownVoteCount(state, topicId))
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
+  const button = useRef<HTMLButtonElement>(null)
   const hintId = useId()
-  if (hidden && own === 0) return null
-  const refused = own === 0 && hint !== ''
-  return (
-    <>
-      <Button
-        size="small"
-        variant="quiet"
-        className={own > 0 ? 'vote voted needs-script' : 'vote needs-script'}
-        data-key={own > 0 ? 'unvote' : 'vote'}
-        aria-busy={busy}
-        aria-label={own > 0 ? t('Take back your vote for {title}', { title }) : t('Vote for {title}', { title })}
-        aria-disabled={refused || undefined}
-        aria-describedby={refused ? hintId : undefined}
-        onClick={(event) => {
-          if (isSecondClick(event)) return
-          if (own > 0) takeBack()
-          else vote()
-        }}
-      >
-        <i aria-hidden="true" />
-        {own > 0 ? t('Take back') : tIn('verb', 'Vote')}
-        <BusyDots on={busy} />
-      </Button>
-      {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
-    </>
-  )
-}
+  if (!mode || (isUnavailable && own === 0)) return null
 
-/** The separate Vote and Take back buttons, for boards that allow several votes on one topic. */
-function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
-  const { vote, takeBack } = useVoting(topicId)
-  const busy = useIsCommandPending(topicPlace(topicId), isVote)
-  const hint = useBoard((state) => cannotVoteReason(state, topicId))
-  const hintId = useId()
-  const first = useRef<HTMLButtonElement>(null)
-  if (hidden && own === 0) return null
-  const refused = hint !== ''
+  const isStepper = mode === 'several' && own > 0 && !isUnavailable
+  const takesBack = own > 0 && !isStepper
+  const isRefused = !takesBack && hint !== ''
+
+  function press(event: MouseEvent): void {
+    if (mode === 'one' && isSecondClick(event)) return
+
+    if (takesBack) takeVoteBack(live, topicId)
+    else void castVote(live, topicId)
+  }
+
+  function takeOneBack(): void {
+    // The minus disappears with the last vote, so move the focus to the Vote button.
+    if (own === 1) button.current?.focus()
+    takeVoteBack(live, topicId)
+  }
+
   return (
-    <>
-      {hidden ? null : (
-        <Button
-          ref={first}
-          size="small"
-          variant="quiet"
-          className={own > 0 ? 'vote voted needs-script' : 'vote needs-script'}
-          data-key="vote"
-          aria-busy={busy}
-          aria-label={own > 0 ? t('Vote again for {title}', { title }) : t('Vote for {title}', { title })}
-          aria-disabled={refused || undefined}
-          aria-describedby={refused ? hintId : undefined}
-          onClick={vote}
-        >
-          <i aria-hidden="true" />
-          {own > 0 ? t('Vote again') : tIn('verb', 'Vote')}
-          <BusyDots on={busy} />
-        </Button>
-      )}
-      {own > 0 ? (
-        <Button
-          size="small"
-          variant="quiet"
-          className="needs-script"
-          data-key="unvote"
-          aria-label={
-            own === 1
-              ? t('Take back your vote for {title}', { title })
-              : t('Take back one of your {count} votes for {title}', { count: own, title })
-          }
-          onClick={({ currentTarget }) => {
-            // This button disappears when the last vote is taken back, so move the focus to the Vote button.
-            if (own === 1 && currentTarget === document.activeElement) first.current?.focus()
-            takeBack()
-          }}
-        >
-          {own === 1 ? t('Take back') : t('Take one back')}
-        </Button>
+    <span
+      className={cx('vote-box needs-script', own > 0 && 'voted', isStepper && 'stepper')}
+      data-vote={tIn('verb', 'Vote')}
+      data-voted={t('Voted')}
+    >
+      {isStepper ? (
+        <button type="button" className="vote-less" aria-label={takeBackLabel(own, title)} onClick={takeOneBack}>
+          <Icon of={Minus} />
+        </button>
       ) : null}
-      {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
-    </>
-  )
-}
-
-function ScreenReaderHint({ id, text }: { id: string; text: string }): ReactNode {
-  return (
-    <span id={id} className="sr-only">
-      {text}
+      <button
+        ref={button}
+        type="button"
+        className="vote"
+        data-key={takesBack ? 'unvote' : 'vote'}
+        aria-label={takesBack ? `${t('Voted.')} ${takeBackLabel(own, title)}` : voteLabel(own, title)}
+        aria-disabled={isRefused || undefined}
+        aria-describedby={isRefused ? hintId : undefined}
+        onClick={press}
+      >
+        <Icon of={takesBack ? Check : Plus} />
+        {isStepper ? own : voteWord(takesBack)}
+      </button>
+      {isRefused ? (
+        <span id={hintId} hidden>
+          {hint}
+        </span>
+      ) : null}
     </span>
   )
+}
+
+function voteWord(hasVoted: boolean): string {
+  return hasVoted ? t('Voted') : tIn('verb', 'Vote')
+}
+
+function voteLabel(own: number, title: string): string {
+  return own > 0 ? t('Vote again for {title}', { title }) : t('Vote for {title}', { title })
+}
+
+function takeBackLabel(own: number, title: string): string {
+  return own === 1
+    ? t('Take back your vote for {title}', { title })
+    : t('Take back one of your {count} votes for {title}', { count: own, title })
 }

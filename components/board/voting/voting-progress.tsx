@@ -1,12 +1,13 @@
 'use client'
 
+import { Check, CircleCheck } from 'lucide'
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { BusyDots } from '#components/ui/busy-dots.tsx'
-import { Button } from '#components/ui/button.tsx'
+import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
@@ -17,31 +18,38 @@ export function votingProgressOf({ view, present }: Pick<BoardState, 'view' | 'p
   return { done: view.done, people: Math.max(present, view.done, 1) }
 }
 
+export function VotingProgress(): ReactNode {
+  const { done, people } = useBoard(votingProgressOf, hasSameJson)
+  const onPaper = useBoard(({ view }) => view.paperVoters)
+  return (
+    <p className="voting-progress">
+      <PeopleDots filled={done} total={people} />
+      {t('{count} of {total} done', { count: done, total: people })}
+      {onPaper > 0 ? ` · ${t('{count} on paper', { count: onPaper })}` : ''}
+    </p>
+  )
+}
+
+/** Dots beside a text that gives the same numbers. More than 12 don't fit. */
+export function PeopleDots({ filled, total }: { filled: number; total: number }): ReactNode {
+  if (total > 12) return null
+
+  return (
+    <span aria-hidden="true" className="people-dots">
+      <CountDots filled={filled} total={total} label="" />
+    </span>
+  )
+}
+
 /** The "I'm done" toggle during voting. Casting the last vote also turns it on. */
 export function DoneVotingButton(): ReactNode {
-  const { run } = useBoardLive()
-  const offered = useBoard(({ view, me }) => view.phase === 'voting' && view.voting && me !== null && !me.removed)
-  const done = useBoard((state) => state.me?.done === true)
-  const busy = useIsCommandPending('done')
-  if (!offered) return null
+  const done = useBoard(({ me }) => me?.done === true)
+  if (!useActionCommand('done')) return null
+
   return (
-    <>
-      <Button
-        size="small"
-        variant="secondary"
-        className="done-button needs-script"
-        data-key="done"
-        aria-pressed={done}
-        aria-busy={busy}
-        onClick={(event) => {
-          if (!isSecondClick(event)) void run({ type: 'set-done', done: !done }, 'done')
-        }}
-      >
-        <i aria-hidden="true" />
-        {t('I’m done')}
-        <BusyDots on={busy} />
-      </Button>
-      <RefusalMessage place="done" />
-    </>
+    <ActionButton action="done" className="done-button" aria-pressed={done}>
+      <Icon of={done ? CircleCheck : Check} size={18} />
+      <span className="button-word">{t('I’m done')}</span>
+    </ActionButton>
   )
 }

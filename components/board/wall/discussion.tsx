@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { EmptyCup } from '#components/ui/timer-cup.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
@@ -23,6 +24,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const hands = useBoard(({ view }) => view.counts.hands)
   const notes = useBoardViewWithNotes()
+  const position = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.position ?? 0)
   if (round) return <ThumbVote round={round} title={title} />
   const takeaways = notes ? latestTakeaways(notes, table) : []
   return (
@@ -35,7 +37,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
         {current ? (
           <>
             <ColumnHeading title={t('Discussing')} />
-            <StickyNote seed={current.topicId}>
+            <StickyNote seed={colorSeedOf({ position })}>
               <WallTitle title={title} />
             </StickyNote>
             <div className="wall-cup">

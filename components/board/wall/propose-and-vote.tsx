@@ -8,6 +8,7 @@ import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
@@ -56,7 +57,7 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
           }
           className="wall-pitch"
         >
-          <StickyNote seed={pitched.id}>
+          <StickyNote seed={colorSeedOf(pitched)}>
             <h3 dir={directionOf(pitched.title)} className="heading-tight">
               {pitched.title}
             </h3>

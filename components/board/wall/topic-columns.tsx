@@ -5,6 +5,7 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
@@ -66,8 +67,8 @@ function TopicPile({ topics, listed }: { topics: readonly TopicView[]; listed: n
       {topics.slice(0, listed).map(({ id }) => (
         <TopicNote key={id} id={id} />
       ))}
-      {topics.slice(listed, listed + maxEdges).map(({ id }) => (
-        <StickyNote key={id} as="li" seed={id} aria-hidden="true" />
+      {topics.slice(listed, listed + maxEdges).map((topic) => (
+        <StickyNote key={topic.id} as="li" seed={colorSeedOf(topic)} aria-hidden="true" />
       ))}
     </ol>
   )

@@ -3,16 +3,18 @@
 import { type CSSProperties, memo, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { Id } from '#lib/board/model/state'
 import { directionOf } from '#lib/unicode'
 
-/** A topic as a sticky note. Its color depends on its id, so it is the same in every phase. */
+/** A topic as a sticky note. */
 export const TopicNote = memo(function TopicNote({ id }: { id: Id }): ReactNode {
   const title = useBoard(({ index }) => index.topics.get(id)?.title ?? '')
+  const position = useBoard(({ index }) => index.topics.get(id)?.position ?? 0)
 
   return (
-    <StickyNote as="li" seed={id}>
+    <StickyNote as="li" seed={colorSeedOf({ position })}>
       <p dir={directionOf(title)} className="heading text-wrap">
         {title}
       </p>

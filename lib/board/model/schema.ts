@@ -5,15 +5,16 @@ import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board-de
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { MAX_TABLES } from './state.ts'
+import { TEXT_LIMITS } from './text-limits.ts'
 
-const title = label(tField('The title'), 140)
-const details = prose(tField('The details'), 2000)
+const title = label(tField('The title'), TEXT_LIMITS.title)
+const details = prose(tField('The details'), TEXT_LIMITS.details)
   .refine((text) => !isTooSlowToParse(text), {
     error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
   })
   .default('')
 const oneLine = (name: LazyText) =>
-  prose(name, 500, 'one')
+  prose(name, TEXT_LIMITS.note, 'one')
     .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: name() }) })
     .overwrite(withCleanUrls)
 const lineText = oneLine(tField('The note'))

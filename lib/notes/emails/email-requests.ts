@@ -101,11 +101,14 @@ export async function getNotesRequestPageData(_actor: Actor, text: string): Prom
 export async function getNextEventSlugAndTime(
   actor: Actor,
   eventId: string,
-): Promise<{ slug: string; when: string } | null> {
+): Promise<{ slug: string; title: string; startsAt: string; timeZone: string; when: string } | null> {
   const next = await findNextPublishedEvent(db(), await findSeriesId(db(), eventId), eventId)
   if (!next) return null
+
   const { hourCycle } = await getSite(actor)
-  return { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) }
+  const { slug, title, startsAt, timeZone } = next
+  const when = formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)
+  return { slug, title, startsAt: startsAt.toISOString(), timeZone, when }
 }
 
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {

@@ -122,16 +122,9 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         )
       }
       frequent={frequent}
-      actions={
-        <OpenActionItems
-          actions={actions}
-          checkOff={moderates ? checkOff : null}
-          folded={false}
-          className="board-actions"
-        />
-      }
+      actions={<OpenActionItems actions={actions} checkOff={moderates ? checkOff : null} folded />}
       earlier={earlier}
-      idea={typeof idea === 'string' ? idea.slice(0, 140) : ''}
+      idea={typeof idea === 'string' ? idea : ''}
       whole={all !== undefined}
     />
   )

@@ -1,0 +1,60 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { t } from '#lib/translation/t'
+
+/**
+ * Names the acting moderator, or offers that role when no moderator is connected: after one minute to members with a
+ * seat, and after three minutes to everyone.
+ */
+export function ActingModeratorNotice(): ReactNode {
+  const deputyId = useBoard((state) => state.view.deputyId)
+  const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)
+  const mine = useBoard((state) => deputyId !== null && state.me?.id === deputyId && state.me.moderator)
+  const away = useBoard((state) => state.away && state.view.stage !== 'closed')
+  const begun = useBoard((state) => state.view.stage !== 'before')
+  const anybody = useBoard((state) => state.longAway)
+  const may = useBoard(
+    ({ me, viewer, longAway }) =>
+      me !== null && !me.removed && !me.moderator && (longAway || (!me.guest && viewer.going)),
+  )
+  if (!deputyId && !away) return null
+  return (
+    <div className="board-message stand-in">
+      <p>
+        {away ? `${begun ? t('The moderator has stepped away.') : t('No moderator is here right now.')} ` : ''}
+        {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}
+        {mine
+          ? t('You’re the acting moderator until the moderator is back.')
+          : deputyId
+            ? actingModeratorText(name)
+            : ''}
+      </p>
+      {away && may ? (
+        <CommandButton
+          size="small"
+          variant="quiet"
+          aria-label={t('Take over as moderator')}
+          command={{ type: 'take-over' }}
+        >
+          {t('Take over')}
+        </CommandButton>
+      ) : null}
+    </div>
+  )
+}
+
+function whoMayTakeOverText(anybody: boolean): string {
+  return anybody
+    ? t('Join the board to take over.')
+    : t('Anyone signed in with a seat can take over. After 3 minutes, anyone here can.')
+}
+
+function actingModeratorText(name: string | undefined): string {
+  return name
+    ? t('{name} is the acting moderator.', { name: bidiIsolate(name) })
+    : t('Someone is the acting moderator.')
+}

@@ -1,0 +1,41 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { isModerator, takesPart } from '#components/board/live/people.ts'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { JoinForm } from '#components/board/seat/join-form.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { t } from '#lib/translation/t'
+import { BoardMessage } from './message.tsx'
+import { useJustChanged } from './use-just-changed.ts'
+
+/** Holds what to do now. `children` are the buttons of the phase; the next step comes after them, in the corner. */
+export function BottomBar({ idea, children }: { idea: string; children: ReactNode }): ReactNode {
+  const phase = useBoard(({ view }) => view.phase)
+  const mustJoin = useBoard((state) => !takesPart(state) && !isModerator(state))
+  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const controls = useRunControls()
+  const justChanged = useJustChanged(phase)
+  return (
+    <section
+      aria-label={t('What to do now')}
+      className={cx('board-bar', controls && 'runs', justChanged && 'just-changed', isOpen && 'needs-script')}
+    >
+      {children}
+      {mustJoin ? <JoinForm idea={idea} /> : null}
+      {controls && isOpen ? <controls.NextStepButton /> : null}
+    </section>
+  )
+}
+
+/** The free space of the bar, which holds the board's message. */
+export function BarMiddle(): ReactNode {
+  const controls = useRunControls()
+  return (
+    <div className="bar-middle">
+      <BoardMessage slot="bar" />
+      {controls ? <controls.UndoIconButton /> : null}
+    </div>
+  )
+}

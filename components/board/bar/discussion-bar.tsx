@@ -1,0 +1,60 @@
+'use client'
+
+import { Pencil } from 'lucide'
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { takesPart } from '#components/board/live/people.ts'
+import { notesTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { focusNoteField } from '#components/board/parts/focus-fields.ts'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { ThumbVoteBar } from '#components/board/stage/thumb-vote-bar.tsx'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
+import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
+import { BarMiddle } from './bar.tsx'
+import { RaiseHandButton } from './raise-hand-button.tsx'
+import { SpeakingQueuePosition } from './speaking-turn.tsx'
+
+/** The bar's content during the discussion. */
+export function DiscussionBar(): ReactNode {
+  const hasTopic = useBoard(({ view }) => view.current !== null)
+  const controls = useRunControls()
+  return (
+    <>
+      <ThumbVoteBar />
+      {controls ? <RaiseHandButton variant="secondary" /> : null}
+      <SpeakingQueuePosition announces />
+      <BarMiddle />
+      {controls && hasTopic ? (
+        <>
+          <controls.TimerButtons />
+          <controls.NextSpeakerButton />
+        </>
+      ) : null}
+      {controls ? null : <ParticipantButtons hasTopic={hasTopic} />}
+    </>
+  )
+}
+
+function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
+  const joined = useBoard(takesPart)
+  const hasNotes = useBoard((state) => notesTopicOf(state) !== undefined)
+  const isSeated = useBoard(({ table }) => table !== null)
+  const tables = useTableComponents()
+  if (!joined) return null
+
+  return (
+    <>
+      {hasNotes ? (
+        <Button variant="secondary" className="note-button" onClick={focusNoteField}>
+          <Icon of={Pencil} size={18} />
+          <span className="button-word">{t('Add a note')}</span>
+        </Button>
+      ) : null}
+      <RaiseHandButton variant="primary" />
+      {!hasTopic && isSeated && tables ? <tables.RunTableButton variant="primary" /> : null}
+      {!hasTopic && !tables ? <p className="bar-hint">{t('Waiting for the moderator')}</p> : null}
+    </>
+  )
+}

@@ -1,0 +1,127 @@
+'use client'
+
+import { ArrowRight, Check, ChevronUp, Minus, Pause, Play, Plus, ThumbsUp, Timer } from 'lucide'
+import { type ReactNode, useEffect } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { durationText } from '#components/board/live/labels-and-formatting.ts'
+import { raisedHandsOf } from '#components/board/live/people.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
+import { nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
+import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { ActionButton } from '#components/board/parts/command-button.tsx'
+import { Dropdown } from '#components/board/parts/dropdown.tsx'
+import { ActionItem } from '#components/board/parts/menu-items.tsx'
+import { buttonClass } from '#components/ui/button-class.ts'
+import { cx } from '#components/ui/cx.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { t, tIn } from '#lib/translation/t'
+import { useIsTimeToClose } from './next-step.tsx'
+import { usePressGuard } from './use-just-changed.ts'
+
+/** Pause, +1 min and the Timer menu, as one group. */
+export function TimerButtons(): ReactNode {
+  const label = (
+    <>
+      <Icon of={Timer} size={18} />
+      <span className="button-word">{t('Timer')}</span>
+      <Icon of={ChevronUp} />
+    </>
+  )
+  return (
+    <div className="timer-buttons">
+      <PauseOrMoreTimeButton />
+      <ActionButton
+        action="minute-more"
+        repeatable
+        className="minute-button"
+        aria-label={`${t('+1 min')}: ${t('add one minute')}`}
+      >
+        {t('+1 min')}
+      </ActionButton>
+      <Dropdown side="above" label={label} buttonClassName={cx(buttonClass({ variant: 'secondary' }), 'timer-menu')}>
+        <TimerItems />
+      </Dropdown>
+    </div>
+  )
+}
+
+function TimerItems(): ReactNode {
+  const hasNext = useBoard((state) => nextTopicOf(state) !== undefined)
+  const isTimeToClose = useIsTimeToClose()
+  return (
+    <>
+      <ActionItem action="minute-more" icon={Plus}>
+        {t('Add a minute')}
+      </ActionItem>
+      <ActionItem action="minute-less" icon={Minus}>
+        {t('Take off a minute')}
+      </ActionItem>
+      <ActionItem action="start-thumb-vote" icon={ThumbsUp}>
+        {t('Start thumb vote')}
+      </ActionItem>
+      <ActionItem action="finish" icon={Check}>
+        {t('Finish topic')}
+      </ActionItem>
+      {isTimeToClose && hasNext ? (
+        <ActionItem action="next-topic" icon={ArrowRight}>
+          {t('Next topic')}
+        </ActionItem>
+      ) : null}
+    </>
+  )
+}
+
+function PauseOrMoreTimeButton(): ReactNode {
+  const isOver = useBoard((state) => currentThumbVoteOf(state) !== null)
+  const isPaused = useBoard(({ view }) => view.current?.timebox.endsAt === null)
+  const moreTime = useBoard(moreTimeLabelOf)
+  const action = isOver ? 'more-time' : 'start-or-pause'
+  const guard = usePressGuard(action)
+  if (isOver)
+    return (
+      <ActionButton action={action} className="more-time" {...guard}>
+        {moreTime}
+      </ActionButton>
+    )
+
+  return (
+    <ActionButton action={action} className="pause-button" {...guard}>
+      <Icon of={isPaused ? Play : Pause} size={18} />
+      <span className="button-word">{isPaused ? t('Resume') : tIn('verb', 'Pause')}</span>
+    </ActionButton>
+  )
+}
+
+function moreTimeLabelOf({ view }: BoardState): string {
+  if (view.settings.realThumbs) return t('More time')
+
+  const seconds = nextExtensionSeconds(view)
+  const duration = seconds % 60 === 0 ? t('{minutes} min', { minutes: seconds / 60 }) : durationText(seconds)
+  return t('Add {duration}', { duration })
+}
+
+export function NextSpeakerButton(): ReactNode {
+  const next = useBoard(({ view, index }) => index.people.get(raisedHandsOf(view)[0]?.id ?? '')?.name)
+  const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? '')?.name)
+  usePresenceRefresh()
+
+  const word = speaker && !next ? t('End turn') : t('Next speaker')
+  const name = next ?? speaker
+  return (
+    <ActionButton action="next-speaker" className="speaker-button" once aria-label={name && `${word}: ${name}`}>
+      {word}
+    </ActionButton>
+  )
+}
+
+/** Refetches who is connected when raised hands or people change, so that no one calls on a person who has left. */
+function usePresenceRefresh(): void {
+  const { refreshPresence: reloadPresence } = useBoardLive()
+  const present = useBoard((state) => state.present)
+  const hands = useBoard(({ view }) => view.counts.hands)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes, too
+  useEffect(() => {
+    if (hands > 0) reloadPresence()
+  }, [hands, present, reloadPresence])
+}

@@ -1,0 +1,42 @@
+'use client'
+
+import { Undo2 } from 'lucide'
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
+import { UndoButton } from './undo-button.tsx'
+import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
+
+function useLastAction(): { actId: Id; text: string } | null {
+  const act = useRecentUndoableAct()
+  const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
+  return act ? { actId: act.id, text } : null
+}
+
+/** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
+export function LastActionWithUndo(): ReactNode {
+  const last = useLastAction()
+  if (!last) return null
+
+  return (
+    <div className="board-message undo-last">
+      <p>{last.text}</p>
+      <UndoButton {...last} size="small" variant="quiet" />
+    </div>
+  )
+}
+
+/** Undo without its sentence, for a narrow window. */
+export function UndoIconButton(): ReactNode {
+  const last = useLastAction()
+  if (!last) return null
+
+  return (
+    <UndoButton {...last} variant="quiet" className="undo-icon" title={t('Undo')}>
+      <Icon of={Undo2} size={18} />
+    </UndoButton>
+  )
+}

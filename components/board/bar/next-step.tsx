@@ -1,0 +1,98 @@
+'use client'
+
+import { ArrowRight } from 'lucide'
+import type { ReactNode } from 'react'
+import { type BoardAction, commandOfAction } from '#components/board/live/actions.ts'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { durationText } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator } from '#components/board/live/people.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { endTopicButtonLabel } from '#components/board/live/thumb-vote-texts.ts'
+import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { type DialogKind, useDialog } from '#components/board/parts/dialog-context.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { useEventEnd } from '#components/board/stage/use-event-end.ts'
+import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
+import { usePressGuard } from './use-just-changed.ts'
+
+type Step = { label: string; action: BoardAction } | { label: string; dialog: DialogKind }
+
+const closeStep = (): Step => ({ label: t('Close the board'), dialog: { kind: 'close' } })
+
+/** What whoever runs the board or a table does next. Null if they can only wait. */
+export function nextStepOf(state: BoardState): Step | null {
+  const { phase, topics } = state.view
+  if (!isModerator(state)) return topicStepOf(state)
+
+  if (phase === 'collecting' && !nextTopicOf(state)) return { label: t('Invite people'), dialog: { kind: 'share' } }
+  if (phase === 'collecting') return { label: t('Start voting'), action: 'phase-voting' }
+  if (phase === 'voting') return { label: t('Start the discussion'), action: 'phase-discussing' }
+
+  const anyTableTalks = topics.some(({ status }) => status === 'discussing')
+  return topicStepOf(state) ?? (anyTableTalks ? null : closeStep())
+}
+
+function topicStepOf(state: BoardState): Step | null {
+  const { phase, current, settings } = state.view
+  if (current) return { label: endTopicButtonLabel(state.view), action: 'next-topic' }
+  if (phase !== 'discussing' || !nextTopicOf(state)) return null
+
+  return {
+    label: t('Start ({duration})', { duration: durationText(settings.ladder[0] ?? 300) }),
+    action: 'start-or-pause',
+  }
+}
+
+/** Whether a moderator's discussion has run past the event's end. */
+export function useIsTimeToClose(): boolean {
+  const end = useEventEnd(useBoardEvent())
+  const hasEnded = useTimeHasCome(end ?? Number.POSITIVE_INFINITY)
+  return useBoard((state) => isModerator(state) && state.view.phase === 'discussing') && hasEnded
+}
+
+/** The filled button in the bar's corner. After the event's end it closes the board, and going on is the second choice. */
+export function NextStepButton(): ReactNode {
+  const step = useBoard(nextStepOf, hasSameJson)
+  const isTimeToClose = useIsTimeToClose()
+  return (
+    <>
+      {isTimeToClose ? <TopicStepButton variant="secondary" /> : null}
+      <StepButton step={isTimeToClose ? closeStep() : step} variant="primary" />
+    </>
+  )
+}
+
+/** Start, Next topic or Finish topic. */
+export function TopicStepButton({ variant }: { variant: 'primary' | 'secondary' }): ReactNode {
+  return <StepButton step={useBoard(topicStepOf, hasSameJson)} variant={variant} />
+}
+
+/** One element for all steps, so that it keeps the focus. */
+function StepButton({ step, variant }: { step: Step | null; variant: 'primary' | 'secondary' }): ReactNode {
+  const command = useBoard(
+    (state) => (step && 'action' in step ? commandOfAction(step.action, state) : null),
+    hasSameJson,
+  )
+  const topicId = useBoard(({ view }) => view.current?.topicId)
+  const guard = usePressGuard([step?.label, topicId].join())
+  const openDialog = useDialog()
+  if (!step) return null
+
+  return (
+    <CommandButton
+      once
+      variant={variant}
+      className={variant === 'primary' ? 'next-step' : 'other-step'}
+      command={command}
+      onClick={'dialog' in step ? () => openDialog(step.dialog) : undefined}
+      {...guard}
+    >
+      {step.label}
+      {variant === 'primary' ? <Icon of={ArrowRight} size={18} /> : null}
+    </CommandButton>
+  )
+}

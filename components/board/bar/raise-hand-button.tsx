@@ -1,0 +1,21 @@
+'use client'
+
+import { Hand } from 'lucide'
+import type { ReactNode } from 'react'
+import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
+
+export function RaiseHandButton({ variant }: { variant: 'primary' | 'secondary' }): ReactNode {
+  const command = useActionCommand('hand')
+  if (!command) return null
+
+  const isUp = command.type === 'lower-hand'
+  return (
+    <ActionButton action="hand" variant={isUp ? 'secondary' : variant} className={cx('hand', isUp && 'up')}>
+      <Icon of={Hand} size={18} />
+      <span className="button-word">{isUp ? t('Lower hand') : t('Raise hand')}</span>
+    </ActionButton>
+  )
+}

@@ -1,0 +1,37 @@
+'use client'
+
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { Button } from '#components/ui/button.tsx'
+import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
+
+const shownMs = 10_000
+
+/** Confirms that a topic was added, with a button that jumps to its card, which may be far down the page. */
+export function TopicAddedNotice({ topicId }: { topicId: Id }): ReactNode {
+  const { store } = useBoardLive()
+  const message = useRef<HTMLDivElement>(null)
+
+  useEffect(() => {
+    // Keep the message while it is focused or hovered.
+    const timer = setInterval(() => {
+      if (!message.current?.matches(':focus-within, :hover')) store.setAdded(null)
+    }, shownMs)
+    return () => clearInterval(timer)
+  }, [store])
+
+  function showTopic(): void {
+    document.getElementById(`topic-${topicId}`)?.focus()
+    store.setAdded(null)
+  }
+
+  return (
+    <div ref={message} className="board-message topic-added">
+      <p>{t('Your topic is on the board.')}</p>
+      <Button size="small" variant="quiet" onClick={showTopic}>
+        {t('See it')}
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,12 @@
+'use client'
+
+import { undoableActOf, undoOfferMs } from '#components/board/live/actions.ts'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
+import type { ActView } from '#lib/board/view/moderator-log'
+
+export function useRecentUndoableAct(): ActView | undefined {
+  const act = useBoard(undoableActOf)
+  const isOld = useTimeHasCome(act ? act.at + undoOfferMs : 0)
+  return isOld ? undefined : act
+}

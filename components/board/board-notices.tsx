@@ -1,0 +1,44 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { ExportLinks } from '#components/board/closing/export-links.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { isModerator } from '#components/board/live/people.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { EventLine } from '#components/board/seat/event-line.tsx'
+import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
+import { t } from '#lib/translation/t'
+import { PrivacyNote } from './privacy-note.tsx'
+
+/** The lines above the board that stay true for a while: the way to the event, who you are, and the rule. */
+export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
+  const event = useBoardEvent()
+  const cancelled = useBoard(({ view }) => view.cancelled)
+  const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
+  return (
+    <div className="board-top">
+      {cancelled ? (
+        <section className="board-notice" aria-label={t('Canceled')}>
+          {t('This event is canceled. You can still read the board.')}
+        </section>
+      ) : null}
+      <noscript>
+        <div className="board-notice">
+          <p>{t('JavaScript is off, so this page won’t update. Reload to see what’s new.')}</p>
+          <ExportLinks />
+        </div>
+      </noscript>
+      <EventLine event={event} />
+      <WhoYouAre slug={event.slug} />
+      <EarlyStart />
+      {isChathamHouse ? <PrivacyNote /> : null}
+      {children}
+    </div>
+  )
+}
+
+function EarlyStart(): ReactNode {
+  const controls = useRunControls()
+  return useBoard(isModerator) && controls ? <controls.EarlyStartNotice /> : null
+}

@@ -1,0 +1,103 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { boardPlace } from '#components/board/live/places.ts'
+import { ratingText } from '#components/board/live/rating-text.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
+const ratingValues = [1, 2, 3, 4, 5]
+const endLabels = perLanguage((): Readonly<Record<number, string>> => ({ 1: t('Not really'), 5: t('Definitely') }))
+
+/** Participants can rate the event for seven days after the board closes. */
+function useMayRate(): boolean {
+  const { pageTime } = useBoardLive()
+  return useBoard(
+    ({ view, me, joined, viewer }) =>
+      (joined || viewer.checkedIn === true) &&
+      me?.removed === false &&
+      !view.cancelled &&
+      view.closedAt !== null &&
+      pageTime - view.closedAt <= RATING_PERIOD_MS,
+  )
+}
+
+export function RatingScale(): ReactNode {
+  const { run } = useBoardLive()
+  const mine = useBoard(({ me }) => me?.rating)
+  if (!useMayRate()) return null
+
+  return (
+    <fieldset className="rate needs-script" aria-labelledby="rate-title">
+      <p id="rate-title" tabIndex={-1}>
+        {t('Was the hour worth your time?')}
+      </p>
+      <div className="rate-row">
+        <span aria-hidden="true" className="rate-end">
+          {endLabels()[1]}
+        </span>
+        {ratingValues.map((value) => (
+          <label key={value} className="rate-value">
+            <input
+              type="radio"
+              name="rating"
+              value={value}
+              checked={mine === value}
+              onChange={() => void run({ type: 'rate', value }, boardPlace)}
+            />
+            <span className="rate-number" aria-hidden="true">
+              {value}
+            </span>
+            <span className="sr-only">{t('{rating} of 5', { rating: value })}</span>
+            {endLabels()[value] ? <span className="sr-only">, {endLabels()[value]}</span> : null}
+          </label>
+        ))}
+        <span aria-hidden="true" className="rate-end">
+          {endLabels()[5]}
+        </span>
+      </div>
+    </fieldset>
+  )
+}
+
+/** How many have rated the event and, with enough ratings, how. */
+export function RatingResult(): ReactNode {
+  const mayRate = useMayRate()
+  const ratings = useBoard(({ view }) => view.ratings)
+  const cancelled = useBoard(({ view }) => view.cancelled)
+  const hasRated = useBoard(({ me }) => Boolean(me?.ratedElsewhere || me?.rating))
+  const { hasNotes } = useBoardEvent()
+  const summary = ratingText(ratings)
+  if (cancelled || (!mayRate && !summary)) return null
+
+  return (
+    <section aria-label={t('How people rated the hour')} className="fact grid gap-1 text-muted">
+      {mayRate && hasRated ? <p>{t('Your rating is saved.')}</p> : null}
+      <p>{summary || t('We don’t show who gave which rating.')}</p>
+      {mayRate && ratings.values ? <RatingCounts counts={ratings.values} /> : null}
+      {summary && hasNotes ? <p>{t('Ratings from the thank-you email aren’t counted here.')}</p> : null}
+    </section>
+  )
+}
+
+function RatingCounts({ counts }: { counts: readonly number[] }): ReactNode {
+  return (
+    <ul className="rating-counts">
+      {ratingValues.map((rating) => (
+        <li key={rating}>
+          {t('{rating} of 5', { rating })}{' '}
+          <b>
+            {tRich('{count, plural, one {#<unseen> rating</unseen>} other {#<unseen> ratings</unseen>}}', {
+              count: counts[rating - 1] ?? 0,
+              unseen: <span className="sr-only" />,
+            })}
+          </b>
+        </li>
+      ))}
+    </ul>
+  )
+}

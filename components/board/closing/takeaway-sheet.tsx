@@ -1,0 +1,47 @@
+'use client'
+
+import { Pencil, Trash2 } from 'lucide'
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { HideItem } from '#components/board/parts/hide-item.tsx'
+import { CommandItem, DialogItem } from '#components/board/parts/menu-items.tsx'
+import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
+import { useMayWriteTakeaway } from './closing-round.tsx'
+import { TakeawayForm } from './takeaway-form.tsx'
+
+/** A takeaway of the closing round, with all that the viewer can do with it. */
+export function TakeawaySheet({ lineId }: { lineId: Id }): ReactNode {
+  const takeaway = useBoard(({ view }) => view.closing?.find(({ id }) => id === lineId))
+  const mayChange = useBoard(({ me }) => me?.takeaway?.id === lineId) && !takeaway?.hidden
+  const mayWrite = useMayWriteTakeaway()
+  if (!takeaway) return <p>{t('This is no longer on the board.')}</p>
+
+  return (
+    <>
+      <p dir={directionOf(takeaway.text)} className="line">
+        {takeaway.text}
+      </p>
+      <div className="menu-items">
+        {mayChange && mayWrite ? (
+          <DialogItem icon={Pencil} dialog={{ kind: 'edit-takeaway' }}>
+            {t('Edit your takeaway')}
+          </DialogItem>
+        ) : null}
+        {mayChange ? (
+          <CommandItem icon={Trash2} command={{ type: 'remove-takeaway' }}>
+            {t('Take back')}
+          </CommandItem>
+        ) : (
+          <HideItem what="line" target={takeaway} title={takeaway.text} />
+        )}
+      </div>
+    </>
+  )
+}
+
+export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
+  const saved = useBoard(({ me }) => me?.takeaway?.text ?? '')
+  return <TakeawayForm saved={saved} onDone={close} />
+}

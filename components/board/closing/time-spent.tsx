@@ -1,0 +1,57 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { colorSeedOf, paleColorStyle } from '#components/ui/pale-color.ts'
+import { elapsedMinutesOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
+import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
+
+/** The discussed topics with their minutes, as a bar and a list. */
+export function TimeSpent(): ReactNode {
+  const topics = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
+  const people = useBoard(({ view }) => view.counts.people)
+
+  const parts = topics.map(({ spentMs: ms, table }) => ({ ms, table }))
+  const minutes = roundToWholeMinutes(parts)
+  const facts = [
+    t('{count, plural, one {# topic} other {# topics}}', { count: topics.length }),
+    t('{count, plural, one {# minute} other {# minutes}}', { count: elapsedMinutesOf(parts) }),
+    t('{count, plural, one {# person} other {# people}}', { count: people }),
+  ]
+  return (
+    <section aria-labelledby="time-spent" className="time-spent">
+      <div className="column-head">
+        <h2 id="time-spent">{t('Where the hour went')}</h2>
+        <p className="fact text-muted">{facts.join(' · ')}</p>
+      </div>
+      {topics.length === 0 ? <p className="text-muted">{t('We didn’t discuss any topics.')}</p> : null}
+      <div aria-hidden="true" className="time-bar">
+        {topics.map((topic, at) => (
+          <i key={topic.id} style={{ ...paleColorStyle(colorSeedOf(topic)), flexGrow: minutes[at] }} />
+        ))}
+      </div>
+      <ol>
+        {topics.map((topic, at) => (
+          <TopicMinutes key={topic.id} topic={topic} minutes={minutes[at] ?? 0} />
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+function TopicMinutes({ topic, minutes }: { topic: TopicView; minutes: number }): ReactNode {
+  const table = useBoard(({ view }) => topic.table && tableLabelOf(view, topic.table))
+  return (
+    <li>
+      <i style={paleColorStyle(colorSeedOf(topic))} />
+      <span>
+        <bdi>{topic.hidden ? t('Hidden topic') : topic.title}</bdi>
+        {table ? <span className="fact block text-muted">{table}</span> : null}
+      </span>
+      <span className="fact text-muted">{t('{minutes} min', { minutes })}</span>
+    </li>
+  )
+}

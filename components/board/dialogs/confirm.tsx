@@ -1,0 +1,72 @@
+'use client'
+
+import { type ReactNode, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
+import { phaseAfterPendingCommands } from '#components/board/live/phase-after-pending-commands.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
+import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
+
+type Props = {
+  text: string
+  choices: { yes: string; command: CommandDraft }[]
+  variant?: 'danger' | 'primary'
+  close: () => void
+}
+
+export function Confirmation({ text, choices, variant = 'danger', close }: Props): ReactNode {
+  return (
+    <>
+      <p>{text}</p>
+      <div className="flex flex-wrap gap-3">
+        {choices.map(({ yes, command }) => (
+          <CommandButton key={yes} variant={variant} command={command} onClick={close}>
+            {yes}
+          </CommandButton>
+        ))}
+        <Button variant="secondary" onClick={close}>
+          {t('Cancel')}
+        </Button>
+      </div>
+    </>
+  )
+}
+
+/** Names the tables that are still discussing. The close dialog shows this, since the moderator sees only one table. */
+function tablesStillDiscussingText({ view, index }: BoardState): string {
+  const sentences = view.tables?.map(({ number, current }) => {
+    const title = index.topics.get(current?.topicId ?? '')?.title
+    return title
+      ? `${t('Table {table} is still discussing “{title}”.', { table: number, title: bidiIsolate(title) })} `
+      : ''
+  })
+  return sentences?.join('') ?? ''
+}
+
+export function CloseBoardConfirmation({ close }: { close: () => void }): ReactNode {
+  const { store } = useBoardLive()
+  // The phase when the question was asked, so that the server refuses if someone has changed it since.
+  const [from] = useState(() => phaseAfterPendingCommands(store.get()))
+  const running = useBoard(tablesStillDiscussingText)
+  const hasStarted = useTimeHasCome(Date.parse(useBoardEvent().startsAt))
+
+  const early = hasStarted
+    ? ''
+    : `${t('This event hasn’t started yet. It stays upcoming, but no one can add topics.')} `
+  const effect = t(
+    'This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.',
+  )
+  return (
+    <Confirmation
+      text={early + running + effect}
+      choices={[{ yes: t('Close board'), command: { type: 'set-phase', phase: 'closed', from } }]}
+      variant="primary"
+      close={close}
+    />
+  )
+}

@@ -1,0 +1,134 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
+import { EditTakeawayForm, TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
+import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import { ShortcutList } from '#components/board/shortcuts/shortcut-list.tsx'
+import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
+import { ChooseTableSheet } from '#components/board/tables/choose-table.tsx'
+import { SplitTablesForm } from '#components/board/tables/split-tables-form.tsx'
+import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
+import { TopicForm } from '#components/board/topics/form.tsx'
+import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
+import { EditNoteForm, NoteSheet } from '#components/board/topics/note-sheet.tsx'
+import { TopicSheet, topicSheetTitleOf } from '#components/board/topics/topic-sheet.tsx'
+import { PaperVotesForm } from '#components/board/voting/paper-votes.tsx'
+import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
+import { perLanguage } from '#lib/language'
+import { t, tIn } from '#lib/translation/t'
+import { TimerAlertSettingsForm } from './alerts-form.tsx'
+import { BoardMenu } from './board-menu.tsx'
+import { CloseBoardConfirmation, Confirmation } from './confirm.tsx'
+import { GuestNameForm } from './guest-name-form.tsx'
+import { JoinPrompt } from './join-prompt.tsx'
+import { MissedChanges } from './missed-changes.tsx'
+import { ModeratorLog } from './moderator-log.tsx'
+import { ParticipantList } from './participant-list.tsx'
+import { PhaseTimerForm } from './phase-timer-form.tsx'
+import { SettingsForm } from './settings-form.tsx'
+import { ShareSheet } from './share.tsx'
+
+const titles = perLanguage(() => ({
+  menu: t('Menu'),
+  share: t('Share'),
+  people: t('People on this board'),
+  name: t('Change your name'),
+  missed: t('While you were away'),
+  signals: t('Sounds and alerts'),
+  keys: t('Keyboard shortcuts'),
+  acts: t('Moderator log'),
+
+  propose: t('Propose a topic'),
+  edit: t('Edit your topic'),
+  merge: t('Merge with another topic'),
+  note: t('Note'),
+  'edit-note': t('Edit your note'),
+  takeaway: t('Takeaway'),
+  'edit-takeaway': t('Edit your takeaway'),
+  speakers: t('Raised hands'),
+  'choose-table': t('Which table are you at?'),
+
+  tables: tIn('group of people', 'Tables'),
+  settings: t('Board settings'),
+  'phase-timer': t('Set a timer'),
+  paper: t('Paper votes'),
+  fresh: t('Reset all votes?'),
+  'carry-over': t('Carry over to the next event'),
+  close: t('Close this board?'),
+}))
+
+export function dialogTitleOf(dialog: DialogKind, state: BoardState): string {
+  if (dialog.kind === 'confirm') return dialog.title
+  if (dialog.kind === 'topic') return topicSheetTitleOf(state, dialog.topicId)
+  if (dialog.kind === 'join') return state.joinFor?.type === 'vote' ? t('Join to vote') : t('Join to take part')
+
+  return titles()[dialog.kind]
+}
+
+export function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => void }): ReactNode {
+  switch (dialog.kind) {
+    case 'menu':
+      return <BoardMenu />
+    case 'share':
+      return <ShareSheet />
+    case 'join':
+      return <JoinPrompt close={close} />
+    case 'people':
+      return <ParticipantList />
+    case 'name':
+      return <GuestNameForm close={close} />
+    case 'missed':
+      return <MissedChanges />
+    case 'signals':
+      return <TimerAlertSettingsForm />
+    case 'keys':
+      return <ShortcutList />
+    case 'acts':
+      return <ModeratorLog />
+
+    case 'propose':
+      return (
+        <>
+          <TopicForm scope="dialog" idea={dialog.idea ?? ''} close={close} />
+          <EarlierTopics />
+        </>
+      )
+    case 'topic':
+      return <TopicSheet topicId={dialog.topicId} />
+    case 'edit':
+      return <TopicForm scope="dialog" topicId={dialog.topicId} close={close} />
+    case 'merge':
+      return <MergeTopicsDialogContent topicId={dialog.topicId} close={close} />
+    case 'note':
+      return <NoteSheet lineId={dialog.lineId} />
+    case 'edit-note':
+      return <EditNoteForm lineId={dialog.lineId} close={close} />
+    case 'takeaway':
+      return <TakeawaySheet lineId={dialog.lineId} />
+    case 'edit-takeaway':
+      return <EditTakeawayForm close={close} />
+    case 'speakers':
+      return <RaisedHandsSheet close={close} />
+    case 'choose-table':
+      return <ChooseTableSheet close={close} />
+
+    case 'tables':
+      return <SplitTablesForm />
+    case 'settings':
+      return <SettingsForm close={close} />
+    case 'phase-timer':
+      return <PhaseTimerForm close={close} />
+    case 'paper':
+      return <PaperVotesForm close={close} />
+    case 'fresh':
+      return <ResetVotesForm close={close} />
+    case 'carry-over':
+      return <CarryOverList />
+    case 'close':
+      return <CloseBoardConfirmation close={close} />
+    case 'confirm':
+      return <Confirmation text={dialog.text} choices={dialog.choices} close={close} />
+  }
+}

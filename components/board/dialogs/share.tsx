@@ -1,0 +1,147 @@
+'use client'
+
+import { type IconNode, Link as LinkIcon, Lock, LockOpen, MonitorUp, QrCode as QrCodeIcon, RefreshCw } from 'lucide'
+import { type MouseEvent, type ReactNode, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
+import { isModerator } from '#components/board/live/people.ts'
+import { boardPlace } from '#components/board/live/places.ts'
+import { isSecondClick } from '#components/board/parts/command-button.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
+import { MenuButton } from '#components/board/parts/menu-items.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { Button, ButtonLink } from '#components/ui/button.tsx'
+import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
+import { QrCode } from '#components/ui/qr-code.tsx'
+import { perLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { CopyLinkButton } from './copy-link-button.tsx'
+
+const admissionTexts = perLanguage(() => ({
+  guests: t('Anyone can join. All they need is a name.'),
+  code: t('Anyone with the code or an RSVP can join.'),
+  members: t('Only members can join.'),
+  rsvps: t('Only people with an RSVP can join.'),
+}))
+
+/** The board's link, wall and QR code. Moderators also see the admission code and can lock the board. */
+export function ShareSheet(): ReactNode {
+  const { joinAddress, mode } = useBoardEvent()
+  const whoCanJoin = useBoard(({ view }) =>
+    view.locked
+      ? t('This board is locked, so no one new can join. Anyone can follow along.')
+      : admissionTexts()[view.settings.admission],
+  )
+  const code = useBoard(({ me }) => me?.code)
+  const moderator = useBoard(isModerator)
+  // People in a room scan the code from this screen.
+  const [showsQrCode, showQrCode] = useState(mode !== 'online')
+  if (!joinAddress) return <WallRow />
+
+  return (
+    <>
+      <ShareRow icon={LinkIcon} title={t('Link for the chat')} hint={whoCanJoin}>
+        <CopyLinkButton address={joinAddress} code={code} />
+      </ShareRow>
+      <WallRow />
+      {showsQrCode || code ? <AddressAndCode address={joinAddress} code={code} withQrCode={showsQrCode} /> : null}
+      <div className="menu-items">
+        <MenuButton icon={QrCodeIcon} onClick={() => showQrCode(!showsQrCode)}>
+          {showsQrCode ? t('Hide QR code') : t('Show QR code')}
+        </MenuButton>
+        {moderator ? <AdmissionItems hasCode={code !== undefined} /> : null}
+      </div>
+      <RefusalMessage place="share" />
+    </>
+  )
+}
+
+type RowProps = { icon: IconNode; title: string; hint: string; children: ReactNode }
+
+function ShareRow({ icon, title, hint, children }: RowProps): ReactNode {
+  return (
+    <div className="share-row">
+      <IconTile of={icon} />
+      <div>
+        <p className="font-semibold">{title}</p>
+        <p className="fact text-muted">{hint}</p>
+      </div>
+      {children}
+    </div>
+  )
+}
+
+function WallRow(): ReactNode {
+  const { slug, showPracticeWall } = useBoardEvent()
+  const { store } = useBoardLive()
+  return (
+    <ShareRow
+      icon={MonitorUp}
+      title={t('Screen for the call or the projector')}
+      hint={t('Share that tab. This one shows your votes.')}
+    >
+      {showPracticeWall ? (
+        <Button onClick={() => void showPracticeWall().catch(() => store.refuse(boardPlace, openFailedRefusal()))}>
+          {t('Show the big screen')}
+        </Button>
+      ) : (
+        <ButtonLink href={paths.wallScreen(slug)} plain target="_blank" variant="secondary">
+          {t('Open the big screen')}
+        </ButtonLink>
+      )}
+    </ShareRow>
+  )
+}
+
+type AddressProps = { address: string; code: string | undefined; withQrCode: boolean }
+
+function AddressAndCode({ address, code, withQrCode }: AddressProps): ReactNode {
+  const short = withoutUrlScheme(address)
+  return (
+    <div className="invite">
+      {withQrCode ? (
+        <QrCode
+          text={linkWithCode(address, code)}
+          label={t('QR code of {address}', { address: short })}
+          className="invite-qr"
+        />
+      ) : null}
+      <div>
+        <p className="fact text-muted">{t('Link')}</p>
+        <a href={address} className="invite-address">
+          {short}
+        </a>
+        {code ? (
+          <>
+            <p className="fact mt-3 text-muted">{t('Code')}</p>
+            <p className="invite-address font-mono">{formatAdmissionCode(code)}</p>
+          </>
+        ) : null}
+      </div>
+    </div>
+  )
+}
+
+/** These leave the dialog open, which shows their result. */
+function AdmissionItems({ hasCode }: { hasCode: boolean }): ReactNode {
+  const { run } = useBoardLive()
+  const locked = useBoard(({ view }) => view.locked)
+  const send = (command: CommandDraft) => (event: MouseEvent) => {
+    if (!isSecondClick(event)) void run(command, 'share')
+  }
+  return (
+    <>
+      <MenuButton icon={locked ? LockOpen : Lock} onClick={send({ type: locked ? 'unlock-board' : 'lock-board' })}>
+        {locked ? t('Unlock board') : t('Lock board')}
+      </MenuButton>
+      {hasCode ? (
+        <MenuButton icon={RefreshCw} onClick={send({ type: 'renew-code' })}>
+          {t('Change code')}
+        </MenuButton>
+      ) : null}
+    </>
+  )
+}

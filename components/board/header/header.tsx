@@ -1,0 +1,154 @@
+'use client'
+
+import { Menu, Share, Users } from 'lucide'
+import Link from 'next/link'
+import type { ReactNode } from 'react'
+import { BoardMessage } from '#components/board/bar/message.tsx'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator, mayReopen } from '#components/board/live/people.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { EventTimeStatus } from '#components/board/stage/event-time-status.tsx'
+import { TimeLeft } from '#components/board/stage/time-left.tsx'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
+import { Avatars } from '#components/ui/avatar.tsx'
+import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import { LinkProgress } from '#components/ui/nav-link.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import type { Phase } from '#lib/board/model/state'
+import { formatUpcomingDay } from '#lib/date-format'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
+import { AlertsButton } from './alerts-button.tsx'
+
+/** Says where we are: the event, the phase, the table and who is here. */
+export function BoardHeader(): ReactNode {
+  const { title } = useBoardEvent()
+  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const moderator = useBoard(isModerator)
+  const tables = useTableComponents()
+  const openDialog = useDialog()
+  return (
+    <header className="board-header">
+      <div className="board-event">
+        <LogoLink />
+        <div className="board-name">
+          <h1 dir={directionOf(title)}>{title}</h1>
+          <Subtitle />
+          <BoardMessage slot="header" />
+        </div>
+      </div>
+
+      <div className="board-where">
+        <PhasePill />
+        {tables && isOpen ? <tables.TablePill /> : null}
+        <TimeWithoutCup />
+      </div>
+
+      <div className="board-people needs-script">
+        <PeopleButton />
+        {isOpen ? <AlertsButton /> : null}
+        {isOpen && moderator ? (
+          <button type="button" className="header-button share-button" onClick={() => openDialog({ kind: 'share' })}>
+            <Icon of={Share} size={18} />
+            <span className="header-word">{t('Share')}</span>
+          </button>
+        ) : null}
+        <button type="button" className="header-button" onClick={() => openDialog({ kind: 'menu' })}>
+          <Icon of={Menu} size={18} />
+          <span className="wide-word">{t('Menu')}</span>
+        </button>
+      </div>
+    </header>
+  )
+}
+
+function LogoLink(): ReactNode {
+  const { slug, title, logoUrl } = useBoardEvent()
+  const { practice } = useBoardLive()
+  return (
+    <Link
+      href={practice ? paths.home() : paths.event(slug)}
+      prefetch={false}
+      className="board-logo relative"
+      aria-label={practice ? t('Home') : t('Event page: {title}', { title })}
+    >
+      <CommunityLogo url={logoUrl} className="h-8 lg:h-9" />
+      <LinkProgress />
+    </Link>
+  )
+}
+
+function Subtitle(): ReactNode {
+  const event = useBoardEvent()
+  const phase = useBoard(({ view }) => view.phase)
+  const { practice } = useBoardLive()
+  // A browser may spell the day differently from the server.
+  const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>
+  return (
+    <p className="board-subtitle">
+      <ConnectionStatus>
+        <span className="truncate">
+          <span className="subtitle-phase">{phaseNames()[phase]} · </span>
+          {practice ? t('Simulated people, nothing is saved') : <EventTimeStatus event={event} otherwise={day} />}
+        </span>
+      </ConnectionStatus>
+    </p>
+  )
+}
+
+const phaseOrder: readonly Phase[] = ['collecting', 'voting', 'discussing', 'closed']
+
+function PhasePill(): ReactNode {
+  const phase = useBoard(({ view }) => view.phase)
+  const maySwitch = useBoard((state) => (state.view.stage === 'closed' ? mayReopen(state) : isModerator(state)))
+  const controls = useRunControls()
+  const label = (
+    <>
+      <span aria-hidden="true" className="phase-steps">
+        {phaseOrder.map((step, at) => (
+          <i key={step} className={at <= phaseOrder.indexOf(phase) ? 'on' : undefined} />
+        ))}
+      </span>
+      <span className="sr-only">{t('Phase of the board')}: </span>
+      {phaseNames()[phase]}
+    </>
+  )
+  return (
+    <div className="board-phase">
+      {controls && maySwitch ? <controls.PhaseMenu label={label} /> : <p className="pill">{label}</p>}
+    </div>
+  )
+}
+
+function TimeWithoutCup(): ReactNode {
+  const isShown = useBoard(({ view, isCupInSight }) => view.current?.roundId === null && !isCupInSight)
+  return isShown ? <TimeLeft /> : null
+}
+
+/** The names for the header's avatars. None under the Chatham House Rule. */
+function avatarNamesOf({ view, present }: BoardState): string[] {
+  const people = view.settings.chathamHouse ? [] : view.people.filter(({ hidden }) => !hidden)
+  return people.slice(0, Math.min(3, present)).map(({ name }) => name)
+}
+
+function PeopleButton(): ReactNode {
+  const present = useBoard((state) => state.present)
+  const names = useBoard(avatarNamesOf, haveSameItems)
+  const openDialog = useDialog()
+  return (
+    <button type="button" className="header-button people-button" onClick={() => openDialog({ kind: 'people' })}>
+      <span className="sr-only">{t('People on this board:')} </span>
+      <Avatars names={names} />
+      <Icon of={Users} size={18} />
+      <span>{tRich('{count}<wide> here</wide>', { count: present, wide: <span className="wide-word" /> })}</span>
+    </button>
+  )
+}

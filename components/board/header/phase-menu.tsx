@@ -1,0 +1,71 @@
+'use client'
+
+import { ChevronDown, Circle, CircleCheck, Flag, RotateCcw } from 'lucide'
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
+import { mayReopen } from '#components/board/live/people.ts'
+import { Dropdown } from '#components/board/parts/dropdown.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { ActionItem, CommandItem, DialogItem } from '#components/board/parts/menu-items.tsx'
+import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
+
+export function PhaseMenu({ label }: { label: ReactNode }): ReactNode {
+  return (
+    <Dropdown
+      side="below"
+      buttonClassName="pill"
+      label={
+        <>
+          {label}
+          <Icon of={ChevronDown} />
+        </>
+      }
+    >
+      <PhaseItems />
+    </Dropdown>
+  )
+}
+
+/** The moderator's menu items that switch the board between collecting, voting and discussing, or close it. */
+export function PhaseItems(): ReactNode {
+  const phase = useBoard(({ view }) => view.phase)
+  if (phase === 'closed') return <ReopenItem />
+
+  return (
+    <>
+      {(['collecting', 'voting', 'discussing'] as const).map((to) => (
+        <ActionItem
+          key={to}
+          action={`phase-${to}`}
+          icon={phase === to ? CircleCheck : Circle}
+          aria-pressed={phase === to}
+        >
+          {phaseNames()[to]}
+        </ActionItem>
+      ))}
+      <DialogItem icon={Flag} dialog={{ kind: 'close' }}>
+        {t('Close the board…')}
+      </DialogItem>
+    </>
+  )
+}
+
+function ReopenItem(): ReactNode {
+  const { hasNotes, endsAt } = useBoardEvent()
+  const hasEnded = useTimeHasCome(Date.parse(endsAt))
+  if (!useBoard(mayReopen)) return null
+
+  return (
+    <>
+      <CommandItem icon={RotateCcw} command={{ type: 'reopen' }}>
+        {t('Reopen the board')}
+      </CommandItem>
+      {hasNotes && !hasEnded ? (
+        <p className="menu-hint">{t('The notes stay published, but the event is on again and takes RSVPs.')}</p>
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,36 @@
+import type { Id } from '#lib/board/model/state'
+import type { BoardView, PersonView } from '#lib/board/view/view'
+import type { BoardState } from './store.ts'
+
+/** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */
+export function raisedHandsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {
+  return people.filter(({ hand }) => hand).toSorted((a, b) => (a.hand ?? 0) - (b.hand ?? 0))
+}
+
+/** The viewer's participant id. Null until they have joined, and after they are removed. */
+export function ownParticipantId({ me }: BoardState): Id | null {
+  return me && me.id !== '' && !me.removed ? me.id : null
+}
+
+export function isModerator({ me }: BoardState): boolean {
+  return me?.moderator === true
+}
+
+/** Whether the viewer has joined, or is a member who joins with their first command. */
+export function takesPart({ me }: BoardState): boolean {
+  return me?.removed === false
+}
+
+/** Visitors are offered this too: they are asked for their name on the way. */
+export function mayPropose({ view, me }: BoardState): boolean {
+  return view.proposing && !me?.removed
+}
+
+export function mayWriteNotes(state: BoardState): boolean {
+  return takesPart(state) && state.view.stage !== 'closed' && !state.view.notesWithheld
+}
+
+/** An acting moderator can undo their close, but not reopen the board later. */
+export function mayReopen({ me, view }: BoardState): boolean {
+  return view.phase === 'closed' && me?.moderator === true && view.deputyId !== me.id && !view.cancelled
+}

@@ -1,0 +1,47 @@
+'use client'
+
+import { createContext, type ReactNode, use, useEffect, useMemo, useState } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
+import type { Meeting } from '#lib/board/model/state'
+
+export type BoardEvent = {
+  id: string
+  slug: string
+  title: string
+  startsAt: string
+  endsAt: string
+  timeZone: string
+  /** False if the event has a date but no time of day. */
+  hasTime: boolean
+  hasNotes: boolean
+  rsvpsClosed?: boolean
+  mode?: NonNullable<Meeting['mode']>
+  /** The next event, with its date and time formatted for display. */
+  next?: { slug: string; title: string; startsAt: string; timeZone: string; when: string } | null
+  joinAddress: string | null
+  /** The link to the video call. Null if this viewer may not see it. */
+  callUrl?: string | null
+  logoUrl: string | null
+  /** Only on the practice board, whose wall has no address of its own. */
+  showPracticeWall?: () => Promise<void>
+}
+
+const EventContext = createContext<BoardEvent | null>(null)
+
+/** Provides the event with its latest title and time, and the personal link that this tab joined the call by. */
+export function BoardEventProvider({ event, children }: { event: BoardEvent; children: ReactNode }): ReactNode {
+  const meeting = useBoard((state) => state.meeting)
+  const [rememberedCallUrl, setRememberedCallUrl] = useState<string | null>(null)
+  useEffect(() => setRememberedCallUrl(readRememberedCallLink(event.id)), [event.id])
+
+  const callUrl = event.callUrl || rememberedCallUrl
+  const latest = useMemo(() => ({ ...event, ...meeting, callUrl }), [event, meeting, callUrl])
+  return <EventContext value={latest}>{children}</EventContext>
+}
+
+export function useBoardEvent(): BoardEvent {
+  const event = use(EventContext)
+  if (!event) throw new Error('useBoardEvent needs a BoardEventProvider around it.')
+  return event
+}

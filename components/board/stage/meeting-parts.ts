@@ -1,0 +1,6 @@
+// What the board needs only from the meeting on. It is loaded on demand.
+
+export { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
+export { MeetingAlerts } from '#components/board/call/meeting-alerts.tsx'
+export { UnsentNote } from '#components/board/topics/unsent-note.tsx'
+export { DiscussionLayout } from './discussion-layout.tsx'

@@ -1,0 +1,91 @@
+'use client'
+
+import { Pencil, Trash2 } from 'lucide'
+import { type ReactNode, useState } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator } from '#components/board/live/people.ts'
+import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import { HideItem } from '#components/board/parts/hide-item.tsx'
+import { DialogItem } from '#components/board/parts/menu-items.tsx'
+import type { Id } from '#lib/board/model/state'
+import { urlsOfLine } from '#lib/board/view/extract-urls'
+import type { LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
+import { AddToLibraryLink } from './add-to-library-link.tsx'
+import { BoardNoteForm } from './board-note-form.tsx'
+import { NoteText } from './topic-note-list.tsx'
+
+function useNote(lineId: Id): LineView | undefined {
+  return useBoard(({ view }) => view.lines.find(({ id }) => id === lineId))
+}
+
+/** A note, with all that the viewer can do with it. */
+export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
+  const line = useNote(lineId)
+  const mine = useBoard(({ me }) => me !== null && line?.authorId === me.id)
+  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const moderator = useBoard(isModerator)
+  if (!line) return <p>{t('This is no longer on the board.')}</p>
+
+  return (
+    <>
+      <div className="line">
+        <NoteText line={line} />
+      </div>
+      <div className="menu-items">
+        {mine && isOpen && !line.hidden ? (
+          <DialogItem
+            icon={Pencil}
+            dialog={{ kind: 'edit-note', lineId }}
+            aria-label={t('Edit: {text}', { text: line.text })}
+          >
+            {t('Edit')}
+          </DialogItem>
+        ) : null}
+        <HideItem what="line" target={line} title={line.text} />
+        {isOpen && (mine || moderator) ? <RemoveNoteItem line={line} mine={mine} /> : null}
+        {line.hidden ? null : <LibrarySuggestion line={line} mine={mine} />}
+      </div>
+    </>
+  )
+}
+
+export function EditNoteForm({ lineId, close }: { lineId: Id; close: () => void }): ReactNode {
+  // The note as it was, so that the form keeps its text if someone removes the note.
+  const [line] = useState(useNote(lineId))
+  return line && <BoardNoteForm topicId={line.topicId} line={line} onDone={close} />
+}
+
+function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
+  const author = useBoard(({ index }) => (mine ? '' : (index.people.get(line.authorId ?? '')?.name ?? '')))
+  const question: DialogKind = {
+    kind: 'confirm',
+    title: t('Remove this note?'),
+    text: removalText(bidiIsolate(line.text), author),
+    choices: [{ yes: t('Remove note'), command: { type: 'remove-line', lineId: line.id } }],
+  }
+  return (
+    <DialogItem icon={Trash2} dialog={question} aria-label={`${t('Remove')}: ${line.text}`}>
+      {t('Remove')}…
+    </DialogItem>
+  )
+}
+
+function removalText(note: string, author: string): string {
+  return author
+    ? t('“{note}” by {name} comes off the board and won’t be in the published notes.', {
+        note,
+        name: bidiIsolate(author),
+      })
+    : t('“{note}” comes off the board and won’t be in the published notes.', { note })
+}
+
+/** For a note with a link: tells its author that it is suggested for the library, and lets organizers add it. */
+function LibrarySuggestion({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
+  const organizer = useBoard((state) => state.viewer.organizer === true)
+  const [address] = urlsOfLine(line)
+  if (!address) return null
+  if (!organizer) return mine ? <p className="menu-hint">{t('Suggested for the library')}</p> : null
+  return <AddToLibraryLink key={address} address={address} />
+}

@@ -1,0 +1,46 @@
+'use client'
+
+import { Pencil, Trash2 } from 'lucide'
+import type { ReactNode } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator } from '#components/board/live/people.ts'
+import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import { DialogItem } from '#components/board/parts/menu-items.tsx'
+import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
+import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
+
+/** Edit and Withdraw for the viewer's own topic until it is discussed, and else Remove for a moderator. */
+export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
+  const { id: topicId, title, status, hidden } = topic
+  const isOwn = useBoard(({ me }) => me?.topics.includes(topicId) === true) && isUndiscussedTopic(topic)
+  const moderator = useBoard(isModerator)
+  if (status === 'discussing' || (!isOwn && !moderator)) return null
+
+  const word = isOwn ? t('Withdraw') : t('Remove')
+  const question: DialogKind = {
+    kind: 'confirm',
+    title: isOwn ? t('Withdraw your topic?') : t('Remove this topic?'),
+    text: t('“{title}” comes off the board. Everyone who voted for it gets their vote back.', {
+      title: bidiIsolate(title),
+    }),
+    choices: [{ yes: word, command: { type: isOwn ? 'withdraw-topic' : 'remove-topic', topicId } }],
+  }
+  return (
+    <>
+      {isOwn && !hidden ? (
+        <DialogItem icon={Pencil} aria-label={t('Edit {title}', { title })} dialog={{ kind: 'edit', topicId }}>
+          {t('Edit')}
+        </DialogItem>
+      ) : null}
+      <DialogItem
+        icon={Trash2}
+        aria-label={isOwn ? t('Withdraw {title}', { title }) : t('Remove {title}', { title })}
+        dialog={question}
+      >
+        {word}…
+      </DialogItem>
+    </>
+  )
+}

@@ -1,0 +1,43 @@
+import { useEffect } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { mayPropose } from '#components/board/live/people.ts'
+import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
+import { startProposing } from '#components/board/parts/focus-fields.ts'
+
+/** Leads to what the page's link promised: the field for a new topic, or one topic's Vote button. */
+export function useLinkTarget(idea: string): void {
+  const { store } = useBoardLive()
+  const openDialog = useDialog()
+  // Long lists are complete only by then.
+  const isReady = useAfterHydration()
+
+  useEffect(() => {
+    if (!isReady) return
+
+    const here = new URL(location.href)
+    if (here.hash.startsWith('#topic-')) showTopic(here.hash.slice(1))
+
+    const wantsToPropose = here.hash === '#propose' || here.searchParams.has('idea')
+    if (!wantsToPropose || !mayPropose(store.get())) return
+
+    // Remove both, so that a reload doesn't ask again.
+    here.searchParams.delete('idea')
+    here.hash = ''
+    history.replaceState(null, '', here)
+    startProposing(openDialog, idea)
+  }, [isReady, idea, store, openDialog])
+}
+
+function showTopic(titleId: string): void {
+  const title = document.getElementById(titleId)
+  const card = title?.closest<HTMLElement>('.topic')
+  if (!title || !card) return
+
+  card.dataset.linked = 'true'
+  card.closest('details')?.setAttribute('open', '')
+  card.scrollIntoView({ block: 'center', behavior: 'instant' })
+
+  const target = card.querySelector<HTMLElement>('.vote') ?? title
+  target.focus({ preventScroll: true })
+}
