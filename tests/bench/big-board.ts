@@ -146,8 +146,8 @@ async function drawnByVotes(browser: Browser, room: Room, address: string): Prom
     if (answer.status() !== 200) throw new Error(`A vote was answered with ${answer.status()}.`)
     const { version } = (await answer.json()) as { version: number }
     await untilDrawn(page, { patch: version, me: version })
-    await card.getByRole('button', { name: /^Take back/ }).waitFor()
-    await card.locator('[aria-busy=true]').waitFor({ state: 'detached' })
+    await card.getByRole('button', { name: /^Voted/ }).waitFor()
+    await page.getByRole('status').getByText('Voted.').waitFor()
     const own = await drawn(page)
     await startCounting(page)
     const topicId = room.topics[7]

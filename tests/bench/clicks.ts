@@ -28,7 +28,7 @@ const whileVoting: Act[] = [
     'take a vote back',
     (page) =>
       page
-        .getByRole('button', { name: /^Take back/ })
+        .getByRole('button', { name: /^Voted/ })
         .first()
         .click(),
   ],
@@ -37,8 +37,10 @@ const whileVoting: Act[] = [
   [
     'propose',
     async (page) => {
+      await page.getByRole('button', { name: 'Propose', exact: true }).click()
       await page.getByLabel('What should we talk about?').pressSequentially('What is a clock?')
       await page.getByRole('button', { name: 'Propose', exact: true }).last().click()
+      await page.getByRole('dialog').waitFor({ state: 'detached' })
     },
   ],
 ]

@@ -66,18 +66,19 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   await browser.forgetCookies()
   await browser.open(`${network.url}/events/${slug}/board`)
   const errors = await watchErrors(browser)
-  await browser.sees('Live')
+  const isLive = () => browser.run(() => document.querySelector('.connection.on') !== null)
+  await expect.poll(isLive, patience).toBe(true)
   await browser.type('Your name', 'Ana')
   await browser.press(guestWords.join)
   await browser.sees('3 votes left')
 
   // Propose and vote
-  await browser.press('Propose')
   await browser.type('What should we talk about?', 'Clock skew')
   await browser.press('Propose')
   await browser.sees('Your topic is on the board.')
   const topicId = await moderate({ type: 'propose', title: 'Backpressure' })
   await moderate({ type: 'set-phase', phase: 'voting' })
+  // Pressed without waiting for the new phase: the button must stay where it is.
   await browser.press('Vote for Clock skew')
   await browser.sees('2 votes left')
 
@@ -87,7 +88,7 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   await browser.sees('Offline:')
   const { version } = await board()
   network.mend()
-  await browser.sees('Live')
+  await expect.poll(isLive, patience).toBe(true)
   await expect.poll(async () => (await board()).version, patience).toBeGreaterThan(version)
   await moderate({ type: 'set-phase', phase: 'discussing' })
   expect((await board()).topics.map(({ votes }) => votes)).toEqual([1, 1])
@@ -107,6 +108,7 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
     const open = window.open.bind(window)
     window.open = (...args) => Object.assign(window, { popOut: open(...args) }).popOut
   })
+  await browser.press('Menu')
   await browser.press('Pop out')
   const popOutLook = () => {
     const popOut: Window | undefined =
@@ -116,6 +118,7 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   }
   await expect.poll(() => browser.run(popOutLook), patience).toEqual(['Backpressure', 'flex'])
   expect(await browser.run(() => document.title)).toMatch(/^Time’s up · /)
+  await browser.press('Menu')
   await browser.press('Close pop-out')
 
   // A note

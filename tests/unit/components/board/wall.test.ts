@@ -248,7 +248,7 @@ it('shows To discuss, Discussing and Discussed, with the latest topic on top of 
     room.discussing(room.collecting(['One', 'Rude', 'Three', 'Four', 'Five'])),
   )
   expect(wordsOf(wall(room.moderate(later, { type: 'hide', what: 'topic', targetId: 'topic-1' })))).toMatch(
-    /To discuss 1 Five .* Discussing Four 5:00 Discussed 2 Three One$/,
+    /To discuss 1 Five .* Discussing Four 5:00 of 5 minutes Discussed 2 Three One$/,
   )
 })
 
