@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
 
 /**
@@ -23,7 +24,7 @@ export function ActingModeratorNotice(): ReactNode {
   )
   if (!deputyId && !away) return null
   return (
-    <div className="board-message stand-in">
+    <div className={cx('board-message', away && 'stand-in')}>
       <p>
         {away ? `${begun ? t('The moderator has stepped away.') : t('No moderator is here right now.')} ` : ''}
         {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}

@@ -4,7 +4,7 @@ import { Pencil } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { takesPart } from '#components/board/live/people.ts'
-import { notesTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { notesTopicOf } from '#components/board/live/stage-topics.ts'
 import { focusNoteField } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { ThumbVoteBar } from '#components/board/stage/thumb-vote-bar.tsx'
@@ -47,7 +47,7 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   return (
     <>
       {hasNotes ? (
-        <Button variant="secondary" className="note-button" onClick={focusNoteField}>
+        <Button variant="secondary" className="note-button" onClick={() => focusNoteField()}>
           <Icon of={Pencil} size={18} />
           <span className="button-word">{t('Add a note')}</span>
         </Button>

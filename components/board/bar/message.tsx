@@ -23,7 +23,7 @@ const useActingModeratorModule = createLazyModuleHook(
 /** With more participants than this, the board suggests splitting the room. */
 const maxPeopleAtOneTable = 10
 
-// Not translated: a media query. bar.css has the same width.
+// Not translated: a media query.
 const barHasRoom = '(min-width: 75rem)'
 
 function subscribeToWidth(listener: () => void): () => void {

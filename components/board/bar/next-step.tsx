@@ -7,9 +7,8 @@ import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
+import { nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { endTopicButtonLabel } from '#components/board/live/thumb-vote-texts.ts'
-import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type DialogKind, useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -38,7 +37,7 @@ export function nextStepOf(state: BoardState): Step | null {
 
 function topicStepOf(state: BoardState): Step | null {
   const { phase, current, settings } = state.view
-  if (current) return { label: endTopicButtonLabel(state.view), action: 'next-topic' }
+  if (current) return { label: nextTopicOf(state) ? t('Next topic') : t('Finish topic'), action: 'next-topic' }
   if (phase !== 'discussing' || !nextTopicOf(state)) return null
 
   return {

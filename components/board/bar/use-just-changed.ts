@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react'
 
-const ignoreMs = 1_000
+export const pressGuardMs = 1_000
 
 /** True for a second after `meaning` has changed. A press in that time was meant for what the button was before. */
 export function useJustChanged(meaning: string): boolean {
@@ -12,7 +12,7 @@ export function useJustChanged(meaning: string): boolean {
   useEffect(() => {
     if (!last.isNew) return
 
-    const timer = setTimeout(() => setLast({ ...last, isNew: false }), ignoreMs)
+    const timer = setTimeout(() => setLast({ ...last, isNew: false }), pressGuardMs)
     return () => clearTimeout(timer)
   }, [last])
 

@@ -3,7 +3,6 @@
 import { type ReactNode, useId, useState } from 'react'
 import { hasBackgroundAlerts } from '#components/board/live/alerts.ts'
 import { Button } from '#components/ui/button.tsx'
-import { cx } from '#components/ui/cx.ts'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { t } from '#lib/translation/t'
 import { type AlertsResult, alertsResultTexts, turnOnAlerts } from './turn-on-alerts.ts'
@@ -21,7 +20,7 @@ function wasAnswered(): boolean {
 }
 
 /** Offers sound and notifications to someone whose board will be behind a call. Each browser is asked once. */
-export function AlertsOffer({ className }: { className?: string }): ReactNode {
+export function AlertsOffer(): ReactNode {
   const hydrated = useHydrated()
   const id = useId()
   const [answer, setAnswer] = useState<'closed' | AlertsResult | null>(null)
@@ -33,7 +32,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
 
   if (answer === 'closed' || (!answer && (!hydrated || wasAnswered()))) return null
   return (
-    <div className={cx('flex flex-wrap items-center gap-x-3 gap-y-1', className)}>
+    <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
       <p id={id}>{answer ? alertsResultTexts()[answer] : t('Don’t miss a vote or your turn.')}</p>
       {/* The same button stays after the answer, so that it keeps the focus and screen readers read the result. */}
       <Button

@@ -66,14 +66,14 @@ export function promptOf(state: BoardState, now: Instant, openedAt: Instant): Pr
   if (view.settings.realThumbs && view.current?.roundId && mayGiveThumb(state)) return 'vote'
   if (isSpeaker(state)) return 'turn'
 
-  const step = nextStepOf(state, now)
+  const step = waitingPromptOf(state, now)
   if (step) return step
 
   return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
 }
 
 /** The step that the board waits for, if it is the viewer's to take. */
-function nextStepOf(state: BoardState, now: Instant): Prompt | null {
+function waitingPromptOf(state: BoardState, now: Instant): Prompt | null {
   const { view, me } = state
   const isPhaseOver = me?.moderator && view.clock && view.clock.endsAt <= now
   if (isPhaseOver) return view.phase === 'collecting' ? 'startVoting' : 'discuss'

@@ -9,8 +9,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, capitalizeFirst, phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
+import { nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { LiveRegion } from '#components/board/parts/live-region.tsx'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
@@ -50,7 +50,7 @@ export function PopOut({ target }: { target: Window }): ReactNode {
         </Button>
       </header>
       <div className="stage-table">
-        <PopOutNote />
+        <PopOutSticky />
         <div className="cup-place">
           <CupOrThumbs />
         </div>
@@ -83,7 +83,7 @@ function instructionOf({ view }: BoardState): string {
 }
 
 /** The window may be on a shared screen, so it shows no hidden text, and never that an anonymous topic is the viewer's. */
-function noteOf(state: BoardState): { title: string; facts: string; seed: string } {
+function stickyOf(state: BoardState): { title: string; facts: string; seed: string } {
   const { view, index } = state
   const topic = index.topics.get(view.current?.topicId ?? '') ?? nextTopicOf(state)
   if (!topic || view.phase !== 'discussing' || view.cancelled)
@@ -104,8 +104,8 @@ function shareableNameOf({ index }: BoardState, id: Id | null | undefined): stri
   return person.hidden ? t('Someone') : bidiIsolate(person.name)
 }
 
-function PopOutNote(): ReactNode {
-  const { title, facts, seed } = useBoard(noteOf, hasSameJson)
+function PopOutSticky(): ReactNode {
+  const { title, facts, seed } = useBoard(stickyOf, hasSameJson)
   return (
     <StickyNote seed={seed} className="stage-note">
       <h1 id={titleId} tabIndex={-1} dir={directionOf(title)} title={title}>

@@ -1,10 +1,10 @@
+import { mayWriteTakeaway, wasClosedInMeeting } from '#components/board/live/closed-board.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import type { Instant } from '#lib/board/model/state'
-import { meetingHasOpened } from '#lib/board/rules/meeting-time'
-import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { BoardView, TableView } from '#lib/board/view/view'
 
 // The moments at which the board waits for the viewer.
@@ -23,10 +23,8 @@ export function stepBetweenTopicsOf(state: BoardState): 'start' | 'close' | null
   if (topicsLeftToDiscussOf(view).length > 0) return isTableEmpty ? null : 'start'
 
   const othersTalk = view.tables?.some(({ current }) => current)
-  return me?.moderator && !othersTalk && hasDiscussedTopic(view) ? 'close' : null
+  return me?.moderator && !othersTalk && hasDiscussedTopic({ view }) ? 'close' : null
 }
-
-const hasDiscussedTopic = ({ topics }: BoardView) => topics.some(({ status }) => status === 'discussed')
 
 /** Whether the viewer moderates, and everyone else is done voting. A moderator may choose not to vote. */
 export function shouldEndVoting({ view, me, joined, present, underway }: BoardState): boolean {
@@ -61,17 +59,13 @@ function lastProgressAt({ acts }: BoardView, { number, current, round }: TableVi
 }
 
 export function isTakeawayMissing(state: BoardState, now: Instant): boolean {
-  const { view, me, joined, viewer } = state
-  if (!isClosingRoundOpen(view, now) || view.notesWithheld || wasClosedBeforeEvent(state)) return false
-
-  return (joined || viewer.checkedIn === true) && me?.removed === false && !me.takeaway
+  return mayWriteTakeaway(state, now) && !state.me?.takeaway && !wasClosedBeforeEvent(state)
 }
 
 function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
   if (!meeting || view.closedAt === null) return false
 
-  const metEarly = meetingHasOpened(meeting, view.closedAt) && hasDiscussedTopic(view)
-  return view.closedAt < Date.parse(meeting.startsAt) && !metEarly
+  return view.closedAt < Date.parse(meeting.startsAt) && !wasClosedInMeeting({ view }, meeting)
 }
 
 export function isLongAfterClosing({ closedAt }: BoardView, time: Instant): boolean {

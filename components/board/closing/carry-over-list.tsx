@@ -34,7 +34,7 @@ export function CarryOverList(): ReactNode {
           { count: topics.length },
         )}
       </p>
-      <ul className="stayed-list">
+      <ul>
         {topics.map((topic) => (
           <CarryOverItem key={topic.id} topic={topic} />
         ))}

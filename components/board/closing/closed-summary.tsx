@@ -4,7 +4,9 @@ import { ArrowRight } from 'lucide'
 import { type ReactNode, use } from 'react'
 import { BarMiddle } from '#components/board/bar/bar.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { wasClosedInMeeting } from '#components/board/live/closed-board.ts'
 import { mayReopen } from '#components/board/live/people.ts'
+import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
@@ -12,16 +14,14 @@ import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
 import { TopicList, useTopicIds } from '#components/board/topics/list.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
-import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicStatus } from '#lib/board/model/state'
-import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
-import { RatingResult, RatingScale } from './event-rating.tsx'
+import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
 import { TimeSpent } from './time-spent.tsx'
 
@@ -31,9 +31,9 @@ function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
   const { practice } = useBoardLive()
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
   const hasDiscussed = useBoard(hasDiscussedTopic)
-  const closedInMeeting = useBoard(({ view }) => view.closedAt !== null && meetingHasOpened(event, view.closedAt))
+  const closedInMeeting = useBoard((state) => wasClosedInMeeting(state, event))
 
-  const isEarly = !practice && !hasStarted && !(closedInMeeting && hasDiscussed)
+  const isEarly = !practice && !hasStarted && !closedInMeeting
   return { isEarly, wasHeld: !isEarly || hasDiscussed }
 }
 
@@ -58,6 +58,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
         </div>
         <BoardOutcomeList />
         {wasHeld ? <RatingResult /> : null}
+        {wasHeld ? <NotesStatus place="side" /> : null}
         {wasHeld ? children : null}
         <NextEventCard next={wasHeld ? next : null} />
       </div>
@@ -113,7 +114,6 @@ export function ClosedBar(): ReactNode {
 function NotesButtons(): ReactNode {
   const { id, slug, hasNotes } = useBoardEvent()
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
-  const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const hasNoTakeaway = useBoard(({ me }) => !me?.takeaway)
   // A screen has only one filled button, and a guest's is "Add takeaway" at first.
   const isSecond = (useMayWriteTakeaway() && hasNoTakeaway) || writes
@@ -129,7 +129,7 @@ function NotesButtons(): ReactNode {
           {t('Read notes')}
         </ButtonLink>
       ) : (
-        <p className="bar-hint">{draftStatusText(writes, publishes)}</p>
+        <NotesStatus place="bar" />
       )}
       {writes ? (
         <ButtonLink href={paths.organizeNotes(id)} className="next-step">
@@ -139,6 +139,17 @@ function NotesButtons(): ReactNode {
       ) : null}
     </>
   )
+}
+
+/** Says when the notes will be up: in the bar, unless a guest's rating needs the room there. */
+function NotesStatus({ place }: { place: 'bar' | 'side' }): ReactNode {
+  const { hasNotes } = useBoardEvent()
+  const { practice } = useBoardLive()
+  const { writesNotes = false, organizer = false } = useBoard(({ viewer }) => viewer)
+  const isAtSide = useMayRate() && !writesNotes
+  if (hasNotes || practice || isAtSide !== (place === 'side')) return null
+
+  return <p className="bar-hint">{draftStatusText(writesNotes, organizer)}</p>
 }
 
 function draftStatusText(writes: boolean, publishes: boolean): string {

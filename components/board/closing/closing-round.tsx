@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { mayWriteTakeaway } from '#components/board/live/closed-board.ts'
 import { isModerator } from '#components/board/live/people.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { MoreButton } from '#components/board/parts/more-button.tsx'
@@ -12,7 +13,6 @@ import { NoteAuthor } from '#components/board/topics/topic-note-list.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -20,13 +20,7 @@ import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
 export function useMayWriteTakeaway(): boolean {
   const { pageTime } = useBoardLive()
-  return useBoard(
-    ({ view, me, joined, viewer }) =>
-      (joined || viewer.checkedIn === true) &&
-      me?.removed === false &&
-      !view.notesWithheld &&
-      isClosingRoundOpen(view, pageTime),
-  )
+  return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
 /** The closing round on the café table: asks each participant for one takeaway, and shows them all. */
@@ -62,7 +56,7 @@ export function ClosingRound({ wasHeld }: { wasHeld: boolean }): ReactNode {
             />
           ))}
           <li aria-hidden="true" className="closing-cup">
-            <IdleCup className="board-cup" />
+            <IdleCup />
           </li>
         </ul>
       </div>

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { tookPart } from '#components/board/live/closed-board.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -14,16 +15,12 @@ const ratingValues = [1, 2, 3, 4, 5]
 const endLabels = perLanguage((): Readonly<Record<number, string>> => ({ 1: t('Not really'), 5: t('Definitely') }))
 
 /** Participants can rate the event for seven days after the board closes. */
-function useMayRate(): boolean {
+export function useMayRate(): boolean {
   const { pageTime } = useBoardLive()
-  return useBoard(
-    ({ view, me, joined, viewer }) =>
-      (joined || viewer.checkedIn === true) &&
-      me?.removed === false &&
-      !view.cancelled &&
-      view.closedAt !== null &&
-      pageTime - view.closedAt <= RATING_PERIOD_MS,
+  const isInTime = useBoard(
+    ({ view }) => !view.cancelled && view.closedAt !== null && pageTime - view.closedAt <= RATING_PERIOD_MS,
   )
+  return useBoard(tookPart) && isInTime
 }
 
 export function RatingScale(): ReactNode {

@@ -5,9 +5,9 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { HideItem } from '#components/board/parts/hide-item.tsx'
 import { CommandItem, DialogItem } from '#components/board/parts/menu-items.tsx'
+import { NoteText } from '#components/board/topics/topic-note-list.tsx'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { useMayWriteTakeaway } from './closing-round.tsx'
 import { TakeawayForm } from './takeaway-form.tsx'
 
@@ -20,9 +20,9 @@ export function TakeawaySheet({ lineId }: { lineId: Id }): ReactNode {
 
   return (
     <>
-      <p dir={directionOf(takeaway.text)} className="line">
-        {takeaway.text}
-      </p>
+      <div className="line">
+        <NoteText line={{ ...takeaway, kind: 'note', topicId: '' }} />
+      </div>
       <div className="menu-items">
         {mayChange && mayWrite ? (
           <DialogItem icon={Pencil} dialog={{ kind: 'edit-takeaway' }}>

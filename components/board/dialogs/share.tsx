@@ -6,7 +6,6 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { isModerator } from '#components/board/live/people.ts'
-import { boardPlace } from '#components/board/live/places.ts'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
@@ -39,7 +38,13 @@ export function ShareSheet(): ReactNode {
   const moderator = useBoard(isModerator)
   // People in a room scan the code from this screen.
   const [showsQrCode, showQrCode] = useState(mode !== 'online')
-  if (!joinAddress) return <WallRow />
+  if (!joinAddress)
+    return (
+      <>
+        <WallRow />
+        <RefusalMessage place="share" />
+      </>
+    )
 
   return (
     <>
@@ -81,10 +86,10 @@ function WallRow(): ReactNode {
     <ShareRow
       icon={MonitorUp}
       title={t('Screen for the call or the projector')}
-      hint={t('Share that tab. This one shows your votes.')}
+      hint={t('Share that tab. This one shows your votes and what’s hidden.')}
     >
       {showPracticeWall ? (
-        <Button onClick={() => void showPracticeWall().catch(() => store.refuse(boardPlace, openFailedRefusal()))}>
+        <Button onClick={() => void showPracticeWall().catch(() => store.refuse('share', openFailedRefusal()))}>
           {t('Show the big screen')}
         </Button>
       ) : (

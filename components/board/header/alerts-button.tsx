@@ -3,7 +3,7 @@
 import { Bell, BellRing } from 'lucide'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { alertsResultTexts, turnOnAlerts } from '#components/board/call/turn-on-alerts.ts'
-import { alertKinds, isAlertEnabled, subscribeToAlertSettings } from '#components/board/live/alerts.ts'
+import { hasBackgroundAlerts, isAlertEnabled, subscribeToAlertSettings } from '#components/board/live/alerts.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -16,7 +16,7 @@ export function AlertsButton(): ReactNode {
   const { store } = useBoardLive()
   const isOn = useSyncExternalStore(
     subscribeToAlertSettings,
-    () => alertKinds.some(isAlertEnabled),
+    () => hasBackgroundAlerts() || isAlertEnabled('vibration'),
     () => false,
   )
   const openDialog = useDialog()

@@ -21,7 +21,7 @@ import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { Phase } from '#lib/board/model/state'
+import type { Id, Phase } from '#lib/board/model/state'
 import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -133,15 +133,19 @@ function TimeWithoutCup(): ReactNode {
   return isShown ? <TimeLeft /> : null
 }
 
-/** The names for the header's avatars. None under the Chatham House Rule. */
-function avatarNamesOf({ view, present }: BoardState): string[] {
-  const people = view.settings.chathamHouse ? [] : view.people.filter(({ hidden }) => !hidden)
+/** A few people who are here, as far as this page knows. None under the Chatham House Rule. */
+function avatarNamesOf({ view, present, here, me }: BoardState, hereAtFirst: readonly Id[]): string[] {
+  if (view.settings.chathamHouse) return []
+
+  const isHere = (id: Id) => present >= view.people.length || id === me?.id || (here ?? hereAtFirst).includes(id)
+  const people = view.people.filter(({ id, hidden }) => !hidden && isHere(id))
   return people.slice(0, Math.min(3, present)).map(({ name }) => name)
 }
 
 function PeopleButton(): ReactNode {
   const present = useBoard((state) => state.present)
-  const names = useBoard(avatarNamesOf, haveSameItems)
+  const { hereAtPageTime } = useBoardLive()
+  const names = useBoard((state) => avatarNamesOf(state, hereAtPageTime), haveSameItems)
   const openDialog = useDialog()
   return (
     <button type="button" className="header-button people-button" onClick={() => openDialog({ kind: 'people' })}>

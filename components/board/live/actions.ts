@@ -4,9 +4,9 @@ import type { CommandDraft } from './live-board.ts'
 import { mayRunDiscussion } from './may-run-discussion.ts'
 import { isModerator, ownParticipantId, raisedHandsOf, takesPart } from './people.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
+import { nextTopicOf } from './stage-topics.ts'
 import type { BoardState } from './store.ts'
 import { currentThumbVoteOf, hasNoTableYet, mustChooseTable } from './thumb-vote-state.ts'
-import { nextTopicOf } from './topics-left-to-discuss.ts'
 
 // What the board's buttons and shortcuts do. Each action gives its command, or null if the viewer can't use it now.
 

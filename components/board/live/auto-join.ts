@@ -12,7 +12,7 @@ const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
 export const justJoinedRefusal = perLanguage(() => ({
   code: 'join-first',
-  message: t('You just joined, so people could have guessed this topic is yours. Send it again to post it.'),
+  message: t('You just joined, so people could guess that this topic is yours. Wait a little, then send it again.'),
 }))
 
 const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re signed out. Sign in and try again.') }))

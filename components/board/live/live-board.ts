@@ -33,6 +33,8 @@ export type InitialBoardState = Snapshot & {
   viewer: Viewer
   /** If true, the board shows the public view even if someone is signed in. */
   publicly?: true
+  /** The participants who had the board open. */
+  here?: readonly Id[]
 }
 
 export type BoardLive = ReturnType<typeof createBoardLive>
@@ -47,7 +49,7 @@ const settleDelayMs = 60
 
 /** Creates the browser's side of a live board: store, event stream and command outbox. Nothing runs until `start`. */
 export function createBoardLive(
-  { boardId, now, present, viewer, view, me, meeting, publicly }: InitialBoardState,
+  { boardId, now, present, viewer, view, me, meeting, publicly, here = [] }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
@@ -288,7 +290,8 @@ export function createBoardLive(
 
   /** Holds back a topic without a name: appearing together with a new participant would reveal its author. */
   async function runAfterJoining(draft: CommandDraft, place: string): Promise<Outcome> {
-    const isUnnamed = draft.type === 'propose' && (draft.anonymous || store.get().view.settings.chathamHouse)
+    const addsTopic = draft.type === 'propose' || draft.type === 'carry-in'
+    const isUnnamed = addsTopic && ('anonymous' in draft || store.get().view.settings.chathamHouse)
     if (!isUnnamed) return runOrAskToJoin(draft, place)
 
     store.refuse(place, justJoinedRefusal())
@@ -332,6 +335,8 @@ export function createBoardLive(
     practice: server.practice,
     /** The server's time when it rendered the page. */
     pageTime: now,
+    /** Who had the board open then. The stream only counts people. */
+    hereAtPageTime: here,
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,

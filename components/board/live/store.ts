@@ -22,6 +22,7 @@ import type { MissedLine } from './changes-while-away.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './event-stream-connection.ts'
 import { isMeetingUnderway } from './meeting-time.ts'
+import { boardPlace } from './places.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 import type { AnnouncementKind } from './screen-reader-announcer.ts'
 
@@ -317,7 +318,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     /** Moves an error message to the board's message. Used when the dialog that would show it has closed. */
     moveRefusalToBoard(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
-      if (refusal) setState({ refusals: { ...refusals, board: refusal } })
+      if (refusal) setState({ refusals: { ...refusals, [boardPlace]: refusal } })
     },
     setJoinFor: (joinFor: BoardCommand | null): void => setState({ joinFor }),
     setCupInSight: (isCupInSight: boolean): void => setState({ isCupInSight }),

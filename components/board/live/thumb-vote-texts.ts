@@ -2,7 +2,6 @@ import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { durationText } from './labels-and-formatting.ts'
-import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
 export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
@@ -63,8 +62,4 @@ export function thumbVoteResultText(
 
 export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
-}
-
-export function endTopicButtonLabel(view: Pick<BoardView, 'topics'>): string {
-  return topicsLeftToDiscussOf(view).length > 0 ? t('Next topic') : t('Finish topic')
 }

@@ -10,7 +10,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 
-/** Whether a command sent by the UI element with the key `place` is still unsaved. `matches` filters the commands. */
+/** Whether a command that was sent from this `place` is still unsaved. `matches` filters the commands. */
 export function useIsCommandPending(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
   return useBoard((state) =>
     state.pending.some((item) => item.place === place && item.state !== 'saved' && matches(item.command)),

@@ -1,8 +1,11 @@
 import type { DialogKind } from './dialog-context.ts'
 
-/** Focuses during the tap or key press itself, or an iPhone does not open its keyboard. */
-export function focusNoteField(): void {
-  const field = document.querySelector<HTMLElement>('[data-key="line"]')
+/** Focuses the card's note field if that is open, else the main one. An iPhone opens its keyboard only during the tap. */
+export function focusNoteField(card?: Element | null): void {
+  const field = card?.querySelector('input') ?? document.querySelector<HTMLElement>('[data-key="line"]')
+  // In the place of private notes, this is the button that joins the discussion.
+  if (field?.matches('button')) field.click()
+
   field?.focus({ preventScroll: true })
   field?.scrollIntoView({ block: 'center', behavior: 'instant' })
 }

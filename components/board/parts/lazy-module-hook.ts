@@ -2,6 +2,7 @@
 
 import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { boardPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -53,8 +54,8 @@ export function createLazyModuleHook<Code extends object>(
     useEffect(() => {
       if (!missingAt) return
       load().then(
-        () => store.get().refusals.board === loadFailedRefusal() && store.clearRefusal('board'),
-        () => store.refuse('board', loadFailedRefusal()),
+        () => store.get().refusals[boardPlace] === loadFailedRefusal() && store.clearRefusal(boardPlace),
+        () => store.refuse(boardPlace, loadFailedRefusal()),
       )
     }, [missingAt, store])
     if (awaited === true) first ??= load().catch(() => undefined)

@@ -24,7 +24,7 @@ export function JoinForm({ idea, scope = 'join' }: { idea: string; scope?: strin
   const seat = useBoard(({ view, viewer, me }) => (me || view.cancelled ? null : viewer.seat))
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => joinFormLeadTextOf(view, idea))
-  // `idea` (a prefilled topic title) may be cut off in the middle of an emoji. `toWellFormed` makes it safe for a URL.
+  // `idea` (a prefilled topic title) may hold half an emoji. `toWellFormed` makes it safe for a URL.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
   // The sign-in page ignores a return path of more than 200 characters. If it is longer, leave out `idea`.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))

@@ -1,8 +1,8 @@
-import { runShortcut, type ShortcutContext } from './run-shortcut.ts'
+import { effectOfShortcut, type ShortcutContext } from './shortcut-effects.ts'
 import { areShortcutsEnabled, findShortcut } from './shortcut-keys.ts'
 
 // Not translated: a CSS selector.
-export const textInputSelector = 'input, textarea, select, [contenteditable]'
+const textInputSelector = 'input, textarea, select, [contenteditable]'
 
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 export const openDialogSelector = 'dialog[open]'
@@ -17,11 +17,18 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
    * keys stay text until a click, Tab or Esc.
    */
   let lastField: Element | null = null
+  /** The same goes for the keys after the shortcut for a note, even if there is no field for them. */
+  let askedForField = false
   /** The note field that the user left in order to vote. It gets the focus back once they have voted. */
   let interruptedField: HTMLElement | null = null
 
   function isTyping(from: Element): boolean {
-    return from.closest(textInputSelector) !== null || lastField?.isConnected === false
+    return from.closest(textInputSelector) !== null || lastField?.isConnected === false || askedForField
+  }
+
+  function endTyping(): void {
+    lastField = null
+    askedForField = false
   }
 
   /** Moves the focus to the thumbs, or else just out of the field, so that the next key is a shortcut. */
@@ -35,7 +42,7 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
   function handleKeyDown(event: KeyboardEvent): void {
     const from = event.target as HTMLElement
     const isEscape = event.key === 'Escape' && !event.isComposing
-    if (isEscape || event.key === 'Tab') lastField = null
+    if (isEscape || event.key === 'Tab') endTyping()
     if (isEscape && from.matches('[data-key="line"], [data-key="propose"]')) leaveField(from)
 
     const action = findShortcut(event)?.action
@@ -43,8 +50,12 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
     if (isTyping(from) || page.querySelector(openDialogSelector)) return
     if (action !== 'keys' && !areShortcutsEnabled()) return
 
+    const effect = effectOfShortcut(action, from, context)
+    if (!effect) return
+
     event.preventDefault()
-    runShortcut(action, from, context)
+    effect()
+    askedForField = action === 'line' && !page.activeElement?.closest(textInputSelector)
 
     if (action.startsWith('thumb-') && from.matches('.thumb')) interruptedField?.focus()
     interruptedField = null
@@ -54,7 +65,7 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
   function trackField({ target, type }: Event): void {
     const field = (target as Element).closest(textInputSelector)
     if (field && !field.closest(selfClosingSelector)) lastField = field
-    else if (type === 'pointerdown') lastField = null
+    else if (type === 'pointerdown') endTyping()
   }
 
   return { handleKeyDown, trackField }

@@ -5,11 +5,12 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { mayWriteNotes } from '#components/board/live/people.ts'
+import { notesTopicOf } from '#components/board/live/stage-topics.ts'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
-import { notesTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { NoteReaders } from '#components/board/topics/note-visibility-hint.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
+import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
 import { PrivateNotesNotice } from './private-notes-notice.tsx'
@@ -40,7 +41,7 @@ export function CurrentTopicNotes(): ReactNode {
         <span className="column-count">{count || null}</span>
         <NoteReaders />
       </div>
-      {mayWrite ? <BoardNoteForm topicId={topic.id} isMain /> : null}
+      {mayWrite ? <BoardNoteForm topicId={topic.id} isMain /> : <UnsentNote />}
       {owesThumb ? <p className="note-vote-hint fact">{t('Time’s up. To vote, press Esc, then 1, 2 or 3.')}</p> : null}
       {topic?.status === 'discussed' ? (
         <p className="fact text-muted">{t('On “{title}”', { title: bidiIsolate(topic.title) })}</p>

@@ -5,15 +5,14 @@ import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { manualOrderSuffix } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { hasDiscussedTopic, nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { currentThumbVoteOf, mustChooseTable } from '#components/board/live/thumb-vote-state.ts'
-import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { TopicByline, TopicMoreButton, useOpenTopicOnPress } from '#components/board/topics/card.tsx'
 import { MergedTopics } from '#components/board/topics/merged-topics.tsx'
-import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { cx } from '#components/ui/cx.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
@@ -31,7 +30,7 @@ export function CurrentTopicPanel(): ReactNode {
   return (
     <section aria-labelledby="stage" data-home="stage" className="stage">
       <div className="stage-table">
-        {topic ? <StageNote topic={topic} /> : <NoTopicLeft />}
+        {topic ? <StageSticky topic={topic} /> : <NoTopicLeft />}
         <CupPlace />
       </div>
       {current ? <SpeakingQueue /> : <BetweenTopics hasNext={topic !== undefined} />}
@@ -46,7 +45,7 @@ function upNextTextOf(state: BoardState, { elsewhere, placed }: TopicView): stri
   return placed ? text + manualOrderSuffix() : text
 }
 
-function StageNote({ topic }: { topic: TopicView }): ReactNode {
+function StageSticky({ topic }: { topic: TopicView }): ReactNode {
   const { id, title, details, status, merged, hidden } = topic
   const upNext = useBoard((state) => (status === 'open' ? upNextTextOf(state, topic) : null))
   const openOnPress = useOpenTopicOnPress(id)
@@ -109,9 +108,7 @@ export function CupOrThumbs(): ReactNode {
   if (round) return <ThumbVotePanel key={round.id} round={round} />
 
   return (
-    <div className="cup-room">
-      {current ? <TopicTimer key={current.topicId} current={current} /> : <IdleCup className="board-cup" />}
-    </div>
+    <div className="cup-room">{current ? <TopicTimer key={current.topicId} current={current} /> : <IdleCup />}</div>
   )
 }
 
@@ -123,7 +120,7 @@ function useReportCupInSight(): RefObject<HTMLDivElement | null> {
   useEffect(() => {
     if (!place.current) return
 
-    const threshold = 0.5
+    const threshold = 0.6
     const report: IntersectionObserverCallback = (entries) =>
       store.setCupInSight((entries.at(-1)?.intersectionRatio ?? 0) >= threshold)
     const observer = new IntersectionObserver(report, { threshold, rootMargin: '-64px 0px' })

@@ -2,7 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { nextTopicOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
+import { startProposing } from '#components/board/parts/focus-fields.ts'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
 import { FoldedTopics, useTopicIds } from '#components/board/topics/list.tsx'
@@ -37,13 +39,24 @@ export function DiscussionLayout(): ReactNode {
 function UpNextLine(): ReactNode {
   const title = useBoard((state) => state.view.current && nextTopicOf(state)?.title)
   const { length: count } = useTopicIds('open')
+  const openDialog = useDialog()
   return (
     <p className="up-next">
       <span className="text-muted">{title ? t('Up next') : t('To discuss')}</span>
       <bdi className="truncate">{title}</bdi>
-      <a href="#list-open" className="touch">
+      <button
+        type="button"
+        className="touch needs-script"
+        onClick={() => (count > 0 ? showQueue() : startProposing(openDialog))}
+      >
         {count > 0 ? t('All {count}', { count }) : t('Propose a topic')}
-      </a>
+      </button>
     </p>
   )
+}
+
+function showQueue(): void {
+  const heading = document.getElementById('list-open')
+  heading?.scrollIntoView()
+  heading?.focus()
 }

@@ -5,39 +5,30 @@ import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText, formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { EmptyCup, TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The topic's timer, drawn as a coffee cup with one dot per person. Once time is up, the dots show how many voted. */
+/** The topic's timer, drawn as a coffee cup with one dot per person. */
 export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
   const { people, present } = useBoard(peopleAtTableOf, hasSameJson)
-  const round = useBoard(currentThumbVoteOf)
   const paused = timebox.endsAt === null
   const over = seconds === 0 && !paused
   useLastMinuteAnnouncement(seconds, timebox, !paused)
   const shown = paused ? (timebox.leftMs ?? 0) : seconds * 1000
-  const ring =
-    over && round
-      ? { total: Math.max(round.headCount, round.thumbs), filled: round.thumbs }
-      : { total: people, filled: present }
-  const timeUp = round
-    ? t('Time’s up. {count} of {total} voted.', { count: ring.filled, total: ring.total })
-    : t('Time’s up.')
-  const spoken = over ? timeUp : `${timeLeftText(seconds * 1000, paused)} ${presenceText(present, people)}`
+  const spoken = over ? t('Time’s up.') : `${timeLeftText(seconds * 1000, paused)} ${presenceText(present, people)}`
   return (
     <TimerCup
       className="board-cup"
       fraction={shown / timebox.lengthMs}
       label={formatMinutesSeconds(seconds * 1000)}
       text={spoken}
-      total={ring.total}
-      filled={ring.filled}
+      total={people}
+      filled={present}
       over={over}
       note={paused ? t('paused') : t('of {duration}', { duration: durationText(Math.round(timebox.lengthMs / 1000)) })}
     />
@@ -45,9 +36,9 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
 }
 
 /** The empty cup, between topics and after them. */
-export function IdleCup({ className }: { className: string }): ReactNode {
+export function IdleCup(): ReactNode {
   const { people, present } = useBoard(peopleAtTableOf, hasSameJson)
-  return <EmptyCup className={className} total={people} filled={present} />
+  return <EmptyCup className="board-cup" total={people} filled={present} />
 }
 
 function peopleAtTableOf({ view, table, present }: BoardState): { people: number; present: number } {

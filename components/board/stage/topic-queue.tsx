@@ -27,7 +27,7 @@ export function TopicQueue(): ReactNode {
 
   const isShort = until !== null && estimate !== null && estimate.fits.length < estimate.waiting
   const below = ids.indexOf(estimate?.fits.at(-1) ?? '') + 1
-  const line = isShort ? { below, item: <FinishLine until={until} isFirst={below === 0} /> } : undefined
+  const divider = isShort ? { below, item: <FinishLine until={until} isFirst={below === 0} /> } : undefined
   const facts = [estimate?.waiting && timeForText(estimate), isPlaced && t('in the moderator’s order')]
     .filter(Boolean)
     .join(' · ')
@@ -40,7 +40,7 @@ export function TopicQueue(): ReactNode {
         <span className="column-count">{ids.length || null}</span>
         <ProposeButton />
       </div>
-      <TopicList ids={ids} size={size} line={line} isSortable Notes={CollapsibleTopicNotes} />
+      <TopicList ids={ids} size={size} divider={divider} isSortable Notes={CollapsibleTopicNotes} />
       {ids.length === 0 ? (
         <p className="queue-facts">
           {isSplit ? t('No topics left at this table.') : t('No topics left. Propose one.')}

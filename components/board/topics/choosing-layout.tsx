@@ -15,7 +15,7 @@ import { useTopicFilter } from './my-topics-filter.tsx'
 export function ChoosingLayout({ idea, actions }: { idea: string; actions: ReactNode }): ReactNode {
   const all = useTopicIds('open')
   const size = useCardSize(all.length)
-  const filter = useTopicFilter(all)
+  const filter = useTopicFilter(all, size)
   const tables = useTableComponents()
   return (
     <div className="board-body board-choosing">

@@ -24,7 +24,7 @@ type Props = {
   topicId?: Id
   /** The prefilled title, when the user came through a link in the library. */
   idea?: string
-  /** Tells whether the form has text, or a topic that is being sent. Must be stable. */
+  /** Called with whether a topic was begun and isn't saved yet. Must be stable. */
   onWriting?: (isWriting: boolean) => void
   close?: () => void
 }
@@ -33,7 +33,7 @@ type Props = {
 export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props): ReactNode {
   const { run, store, joinOnTyping } = useBoardLive()
   const [first] = useState(() => ({ ...emptyTopicDraft, title: idea, ...store.get().index.topics.get(topicId ?? '') }))
-  const { draft, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
+  const { draft, isBegun, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
   const [offersPopular, offerPopular] = useState(false)
 
   // Not translated: a key.
@@ -45,7 +45,7 @@ export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props
   )
   useEffect(() => () => store.clearRefusal(place), [store, place])
 
-  const isWriting = busy || draft.title !== '' || draft.details !== ''
+  const isWriting = busy || isBegun
   useEffect(() => onWriting?.(isWriting), [isWriting, onWriting])
 
   async function send(typed: TopicDraft): Promise<void> {

@@ -22,11 +22,9 @@ const longListLength = 60
 /** `queue` is a sticky note without details, and `rows` has only titles. */
 export type CardSize = 'large' | 'medium' | 'queue' | 'rows'
 
-export const maxTopicsWithoutRows = 12
-
 export function cardSizeFor(count: number): CardSize {
   if (count <= 6) return 'large'
-  return count <= maxTopicsWithoutRows ? 'medium' : 'rows'
+  return count <= 12 ? 'medium' : 'rows'
 }
 
 /** The size for the number of topics at the start of this phase, so that a new topic moves no card. */
@@ -50,12 +48,12 @@ type Props = {
   size: CardSize
   /** Whether a moderator can drag these topics into another order. */
   isSortable?: boolean
-  /** An extra list item, such as a divider. `below` is the number of topics that come before it. */
-  line?: { below: number; item: ReactNode } | undefined
+  /** An extra list item. `below` is the number of topics that come before it. */
+  divider?: { below: number; item: ReactNode } | undefined
   Notes?: TopicNotes | undefined
 }
 
-export function TopicList({ ids, size, isSortable = false, line, Notes }: Props): ReactNode {
+export function TopicList({ ids, size, isSortable = false, divider, Notes }: Props): ReactNode {
   const list = useRef<HTMLUListElement>(null)
   const mayDrag = useBoard((state) => isModerator(state) && state.view.stage !== 'closed') && isSortable
   const controls = useRunControls()
@@ -76,7 +74,7 @@ export function TopicList({ ids, size, isSortable = false, line, Notes }: Props)
       >
         {shown.map((id, at) => (
           <Fragment key={id}>
-            {line?.below === at ? line.item : null}
+            {divider?.below === at ? divider.item : null}
             <TopicCard topicId={id} isRow={size === 'rows'} Notes={Notes} />
           </Fragment>
         ))}

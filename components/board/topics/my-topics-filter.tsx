@@ -7,14 +7,14 @@ import { takesPart } from '#components/board/live/people.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
-import { maxTopicsWithoutRows } from './list.tsx'
+import type { CardSize } from './list.tsx'
 
 /** The topics that matched when the filter was chosen, so that taking back a vote doesn't shift the list. */
 type TopicFilter = { name: string; ids: readonly Id[]; proposed: number }
 
-/** Applies a filter. It ends when the viewer proposes a topic, so that the new topic is visible. */
-export function useTopicFilter(all: readonly Id[]) {
-  const isOffered = useBoard((state) => state.view.voting && takesPart(state)) && all.length > maxTopicsWithoutRows
+/** The filter of a long list. It ends when the viewer proposes a topic, so that the new topic is visible. */
+export function useTopicFilter(all: readonly Id[], size: CardSize) {
+  const isOffered = useBoard((state) => state.view.voting && takesPart(state)) && size === 'rows'
   const proposed = useBoard(({ me }) => me?.topics.length ?? 0)
   const [choice, choose] = useState<TopicFilter | null>(null)
 

@@ -1,9 +1,9 @@
 'use client'
 
 import { Check, Play } from 'lucide'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { mayStartTopic } from '#components/board/live/actions.ts'
-import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { isModerator } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
@@ -24,9 +24,9 @@ import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { TopicByline } from './card.tsx'
 import { CarriedOverTopicOrigin } from './carried-over-topic-origin.tsx'
+import { EditAndRemoveItems } from './edit-and-remove-items.tsx'
 import { MergedTopics } from './merged-topics.tsx'
 import { ModeratorTopicItems } from './moderator-topic-items.tsx'
-import { EditAndRemoveItems } from './own-topic-items.tsx'
 import { IntroduceTopicItem } from './topic-introducer.tsx'
 import { TopicVoters } from './votes.tsx'
 
@@ -45,6 +45,9 @@ export function topicSheetTitleOf({ view, index }: BoardState, topicId: Id): str
 /** A topic in full, with all that the viewer can do with it. */
 export function TopicSheet({ topicId }: { topicId: Id }): ReactNode {
   const topic = useBoard(({ index }) => index.topics.get(topicId))
+  const { store } = useBoardLive()
+  // The sheet shows why a vote in it was refused, but no older refusal.
+  useEffect(() => store.clearRefusal(boardPlace), [store])
   if (!topic) return <p>{t('This is no longer on the board.')}</p>
 
   const { title, details, merged, hidden, carried, voters, guestVotes } = topic

@@ -4,6 +4,7 @@ import { mayPropose } from '#components/board/live/people.ts'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { startProposing } from '#components/board/parts/focus-fields.ts'
+import { proposeFragment } from '#lib/paths'
 
 /** Leads to what the page's link promised: the field for a new topic, or one topic's Vote button. */
 export function useLinkTarget(idea: string): void {
@@ -18,7 +19,7 @@ export function useLinkTarget(idea: string): void {
     const here = new URL(location.href)
     if (here.hash.startsWith('#topic-')) showTopic(here.hash.slice(1))
 
-    const wantsToPropose = here.hash === '#propose' || here.searchParams.has('idea')
+    const wantsToPropose = here.hash === proposeFragment || here.searchParams.has('idea')
     if (!wantsToPropose || !mayPropose(store.get())) return
 
     // Remove both, so that a reload doesn't ask again.

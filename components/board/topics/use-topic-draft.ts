@@ -15,6 +15,7 @@ export const emptyTopicDraft: TopicDraft = { title: '', details: '', anonymous: 
 export function useTopicDraft(first: TopicDraft, isStored: boolean) {
   const { boardId } = useBoardLive()
   const [draft, setDraft] = useState(first)
+  const [wasEdited, setEdited] = useState(false)
   const title = useRef<HTMLTextAreaElement>(null)
   const details = useRef<HTMLTextAreaElement>(null)
   const anonymous = useRef<HTMLInputElement>(null)
@@ -48,7 +49,14 @@ export function useTopicDraft(first: TopicDraft, isStored: boolean) {
     if (details.current) details.current.value = next.details
     if (anonymous.current) anonymous.current.checked = next.anonymous
     save(next)
+    setEdited(false)
   }
 
-  return { draft, fields: { title, details, anonymous }, read, fill, saveTyped: () => save(read()) }
+  function saveTyped(): void {
+    save(read())
+    setEdited(true)
+  }
+
+  const isBegun = wasEdited || draft.title !== '' || draft.details !== ''
+  return { draft, isBegun, fields: { title, details, anonymous }, read, fill, saveTyped }
 }

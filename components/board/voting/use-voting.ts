@@ -69,7 +69,3 @@ function announceVotesLeft({ store }: Pick<BoardLive, 'store'>, confirmation: st
 export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {
   return view.topics.reduce((sum, { votes = 0 }) => sum + votes, 0)
 }
-
-export function hasDiscussedTopic({ view }: Pick<BoardState, 'view'>): boolean {
-  return view.topics.some(({ status }) => status === 'discussed')
-}

@@ -40,13 +40,16 @@ export function VoteButton({ topicId, title, isUnavailable }: Props): ReactNode 
   const isRefused = !takesBack && hint !== ''
 
   function press(event: MouseEvent): void {
-    if (mode === 'one' && isSecondClick(event)) return
+    // A double click must not undo itself, here and on the minus.
+    if (isSecondClick(event) && !isStepper) return
 
     if (takesBack) takeVoteBack(live, topicId)
     else void castVote(live, topicId)
   }
 
-  function takeOneBack(): void {
+  function takeOneBack(event: MouseEvent): void {
+    if (isSecondClick(event) && own === 1) return
+
     // The minus disappears with the last vote, so move the focus to the Vote button.
     if (own === 1) button.current?.focus()
     takeVoteBack(live, topicId)

@@ -2,7 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
@@ -21,7 +22,7 @@ type Props = { event: MeetingEnd; join: ReactNode; table: number | undefined }
 export function DiscussionWall({ event, join, table }: Props): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
-  const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
+  const round = useBoard(currentThumbVoteOf)
   const hands = useBoard(({ view }) => view.counts.hands)
   const notes = useBoardViewWithNotes()
   const position = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.position ?? 0)
@@ -62,7 +63,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
 
 /** Shows the same next topic as the participants' boards. If a table's queue is empty, the topic is another table's. */
 function NextTopicOnWall(): ReactNode {
-  const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
+  const next = useBoard(nextTopicOf)
   const from = useBoard(({ view }) =>
     next?.elsewhere ? t('From {tableName}', { tableName: tableLabelOf(view, next.elsewhere) }) : null,
   )

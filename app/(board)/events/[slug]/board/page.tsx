@@ -61,7 +61,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         {notFoundPage(t('We can’t find that board. Its event may have moved.'))}
       </SiteShell>
     )
-  const { me, kind, present, here: _here, now, going, checkedIn, joinCode, ...view } = board.value
+  const { me, kind, present, here, now, going, checkedIn, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
@@ -97,7 +97,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const meeting = { title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode }
   return (
     <Board
-      first={{ boardId: event.id, now, present, viewer, view, me, meeting }}
+      first={{ boardId: event.id, now, present, here, viewer, view, me, meeting }}
       event={{
         id: event.id,
         slug,

@@ -1,3 +1,4 @@
+import { pressGuardMs } from '#components/board/bar/use-just-changed.ts'
 import { commandOfAction, isBoardAction, undoableActOf, undoOfferMs } from '#components/board/live/actions.ts'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { isModerator, mayPropose } from '#components/board/live/people.ts'
@@ -16,36 +17,46 @@ export type ShortcutContext = {
   openDialog?: ((dialog: DialogKind) => void) | undefined
 }
 
-/** Does what a shortcut stands for, if the viewer may do that now. `from` is the element with the focus. */
-export function runShortcut(action: ShortcutAction, from: Element, { live, openDialog }: ShortcutContext): void {
+type Effect = () => void
+
+/** What a shortcut does, or null if the viewer can't use it now. `from` is the element with the focus. */
+export function effectOfShortcut(
+  action: ShortcutAction,
+  from: Element,
+  { live, openDialog }: ShortcutContext,
+): Effect | null {
   const state = live.store.get()
 
+  if (action === 'next-topic' && hasTopicJustStarted(state, live.clock.now())) return null
   if (isBoardAction(action) || action === 'undo') {
     const command = action === 'undo' ? undoCommandOf(state, live.clock.now()) : commandOfAction(action, state)
-    if (command) void live.run(command, boardPlace)
-    return
+    return command && (() => void live.run(command, boardPlace))
   }
-  if (!openDialog) return
+  if (!openDialog) return null
 
+  const card = from.closest<HTMLElement>('.topic')
   switch (action) {
     case 'vote':
     case 'unvote':
     case 'move':
-      runOnCard(action, from.closest('.topic'), live)
-      break
+      return card && effectOnCard(action, card, live)
     case 'next-card':
     case 'last-card':
-      focusAdjacentCard(from, action === 'next-card' ? 1 : -1)
-      break
+      return () => focusAdjacentCard(from, action === 'next-card' ? 1 : -1)
     case 'propose':
-      if (mayPropose(state)) startProposing(openDialog)
-      break
+      return mayPropose(state) ? () => startProposing(openDialog) : null
     case 'line':
-      focusNoteField()
-      break
+      return () => focusNoteField(card)
     default:
-      if (mayOpen(action, state)) openDialog({ kind: action })
+      return mayOpen(action, state) ? () => openDialog({ kind: action }) : null
   }
+}
+
+/** Like its button, Next topic ignores a press that was meant for the topic before. */
+function hasTopicJustStarted({ view }: BoardState, now: Instant): boolean {
+  // A topic's first timebox has the id of the command that started it.
+  const start = view.acts.findLast(({ id, kind }) => kind === 'next-topic' && id === view.current?.timebox.id)
+  return start !== undefined && now - start.at < pressGuardMs
 }
 
 function undoCommandOf(state: BoardState, now: Instant): CommandDraft | null {
@@ -60,17 +71,18 @@ function mayOpen(dialog: DialogAction, state: BoardState): boolean {
   return dialog === 'share' || dialog === 'signals' || isModerator(state)
 }
 
-function runOnCard(action: CardAction, card: HTMLElement | null, live: ShortcutContext['live']): void {
+function effectOnCard(action: CardAction, card: HTMLElement, live: ShortcutContext['live']): Effect | null {
   const state = live.store.get()
-  const topic = state.index.topics.get(card?.dataset.topic ?? '')
-  if (!card || !topic || state.view.stage === 'closed') return
+  const { view } = state
+  const topic = state.index.topics.get(card.dataset.topic ?? '')
+  if (!topic || view.stage === 'closed') return null
 
-  if (action === 'move' && isModerator(state) && topic.status === 'open') grabCard(card, live)
-  if (!state.view.voting) return
+  if (action === 'move') return isModerator(state) && topic.status === 'open' ? () => grabCard(card, live) : null
+  if (!view.voting) return null
 
   const hasVoted = ownVoteCount(state, topic.id) > 0
-  if (action === 'vote' && (!hasVoted || state.view.settings.stacking)) void castVote(live, topic.id)
-  if (action === 'unvote' && hasVoted) takeVoteBack(live, topic.id)
+  if (action === 'unvote') return hasVoted ? () => takeVoteBack(live, topic.id) : null
+  return !hasVoted || view.settings.stacking ? () => void castVote(live, topic.id) : null
 }
 
 function focusAdjacentCard(from: Element, by: 1 | -1): void {
