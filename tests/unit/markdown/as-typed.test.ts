@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { detailsExcerptOf } from '#components/board/live/labels-and-formatting.ts'
+import { plainDetailsOf } from '#components/board/live/labels-and-formatting.ts'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { toMailHtml } from '#lib/markdown/mail-html'
@@ -97,7 +97,7 @@ it('links a bare email address', () => {
 })
 
 it('keeps the same characters in the gist of a topic', () => {
-  expect(detailsExcerptOf('**3~5** ~~or~~\n`snake_case` 2*3')).toBe('3~5 or snake_case 2*3')
+  expect(plainDetailsOf('**3~5** ~~or~~\n`snake_case` 2*3')).toBe('3~5 or snake_case 2*3')
 })
 
 it('joins wrapped lines in articles, and links them by slug', () => {

@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
+import { ActingModeratorNotice } from '#components/board/bar/acting-moderator-notice.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 

@@ -1,10 +1,12 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
+import { BoardHeader } from '#components/board/header/header.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
+import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
-import { paleColorStyle } from '#components/ui/pale-color.ts'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import type { Board } from '#lib/board/model/state'
 import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
@@ -18,6 +20,7 @@ const everything = createElement(
   {},
   createElement(CurrentTopicPanel),
   createElement(CurrentTopicNotes),
+  createElement(RaisedHandsSheet, { close: () => undefined }),
   createElement(ParticipantList),
 )
 const avatarsIn = (html: string) => [...html.matchAll(/data-initials="([^"]*)"/g)].map(([, initials]) => initials)
@@ -32,14 +35,23 @@ function anaIsBusy(board: Board): Board {
 describe('avatars', () => {
   it('show beside the names of authors, hands and participants', () => {
     expect(avatarsIn(card(withTopics(), 'bo'))).toEqual(['A'])
-    expect(avatarsIn(drawn(anaIsBusy(aBoard()), 'bo', everything))).toEqual(['A', 'A', 'A', 'A', 'B', 'M'])
+    expect(avatarsIn(drawn(anaIsBusy(aBoard()), 'bo', everything))).toEqual(['A', 'A', 'A', 'A', 'A', 'B', 'M'])
   })
 
   it.each(['ana', 'bo', 'mo', null] as const)('reveal no anonymous author and no hidden name to %s', (who) => {
     const quiet = act(aBoard(), by('ana'), { type: 'propose', id: 'tea', title: 'Tea', details: '', anonymous: true })
     const hidden = act(withTopics(), by('mo'), { type: 'hide', what: 'person', targetId: 'ana' })
-    for (const board of [quiet, hidden]) expect(avatarsIn(card(board, who))).toEqual([])
+    for (const board of [quiet, hidden])
+      for (const part of [TopicCard, TopicSheet])
+        expect(avatarsIn(drawn(board, who, createElement(part, { topicId: 'tea' })))).toEqual([])
     expect(avatarsIn(drawn(anaIsBusy(aBoard({ chathamHouse: true })), who, everything))).toEqual([])
+  })
+
+  it('show in the header, but not for a hidden name or under the Chatham House Rule', () => {
+    const inHeader = (board: Board) => avatarsIn(drawn(board, 'bo', createElement(BoardHeader)))
+    expect(inHeader(aBoard())).toEqual(['A', 'B', 'M'])
+    expect(inHeader(act(aBoard(), by('mo'), { type: 'hide', what: 'person', targetId: 'ana' }))).toEqual(['B', 'M'])
+    expect(inHeader(aBoard({ chathamHouse: true }))).toEqual([])
   })
 
   it('reveal no author to others while authors are hidden', () => {
@@ -48,10 +60,13 @@ describe('avatars', () => {
 })
 
 it('colors a sticky note by its topic, not by its author', () => {
-  for (const id of ['a', 'b', 'c']) {
-    const board = act(aBoard(), by('ana'), { type: 'propose', id, title: 'Tea', details: '' })
-    expect(/^<li[^>]*>/.exec(card(board, 'bo', id))?.[0]).toContain(Object.values(paleColorStyle(id))[0])
+  const ids = ['a', 'b', 'c']
+  const colorsBy = (who: string) => {
+    const board = ids.reduce((so, id) => act(so, by(who), { type: 'propose', id, title: id, details: '' }), aBoard())
+    return ids.map((id) => /^<li[^>]*style="([^"]*)"/.exec(card(board, 'bo', id))?.[1])
   }
+  expect(new Set(colorsBy('ana')).size).toBe(3)
+  expect(colorsBy('ana')).toEqual(colorsBy('mo'))
 })
 
 describe('“(guest)”', () => {
@@ -60,7 +75,7 @@ describe('“(guest)”', () => {
 
   it('marks only a guest with the name of a member on the board', () => {
     expect(wordsOf(card(withTopics(), 'bo'))).not.toContain('(guest)')
-    expect(wordsOf(card(twin, 'bo'))).toContain('By Ana (guest)')
+    expect(wordsOf(card(twin, 'bo'))).toContain('Ana (guest)')
     expect(people(withTopics(), 'bo')).not.toContain('(guest)')
     expect(people(twin, 'bo')).toMatch(/^Ana \(guest\) Bo/)
   })

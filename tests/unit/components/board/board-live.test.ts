@@ -3,9 +3,27 @@ import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import { type Board, findParticipantByPersonId, type Id } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
-import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
+import {
+  aBoard,
+  act,
+  by,
+  discussingTea,
+  minutes,
+  noon,
+  seconds,
+  site,
+  votingOnTea,
+  withTopics,
+} from '#tests/unit/board/boards'
 
-afterEach(() => void vi.unstubAllGlobals())
+let stopPage: (() => void) | undefined
+
+afterEach(() => {
+  stopPage?.()
+  stopPage = undefined
+  vi.unstubAllGlobals()
+  vi.useRealTimers()
+})
 
 const board = withTopics()
 
@@ -13,10 +31,11 @@ const board = withTopics()
 function aBrowser(answers: (body: unknown) => Response) {
   const window = new EventTarget()
   const asked: unknown[] = []
+  const stream = new EventTarget()
   vi.stubGlobal(
     'EventSource',
     class {
-      addEventListener(): void {}
+      addEventListener = stream.addEventListener.bind(stream)
       close(): void {}
     },
   )
@@ -35,13 +54,13 @@ function aBrowser(answers: (body: unknown) => Response) {
     setItem: (key: string, text: string) => void items.set(key, text),
     removeItem: (key: string) => void items.delete(key),
   })
-  return { asked, window, items }
+  return { asked, window, items, stream }
 }
 
-const boardFor = (id: Id) =>
+const boardFor = (id: Id, shown = board) =>
   Response.json({
-    ...viewBoard(board, 'participant'),
-    me: privateViewOfParticipant(board, id, false),
+    ...viewBoard(shown, 'participant'),
+    me: privateViewOfParticipant(shown, id, false),
     kind: 'participant',
     present: 1,
     now: noon,
@@ -58,18 +77,81 @@ it("sends a visitor's click after they have joined, and joins once the browser h
   vi.stubGlobal('sessionStorage', undefined)
   const { run, join, store, start } = aPage(null)
   const stop = start()
-  await run({ type: 'vote', topicId: 'tea' }, 'topic tea')
-  expect(store.get()).toMatchObject({
-    joinAsked: 1,
-    joinFor: 'vote',
-    refusals: { 'topic tea': { code: 'not-admitted' } },
-  })
+  const voted = run({ type: 'vote', topicId: 'tea' }, 'topic tea')
+  expect(store.get()).toMatchObject({ joinFor: { type: 'vote' }, pending: [] })
   expect(await join('Ana')).toEqual({ ok: true })
   await expect
     .poll(() => asked.slice(0, 4))
     .toMatchObject(['GET', { name: 'Ana' }, 'GET', { type: 'vote', topicId: 'tea' }])
+  expect(await voted).toMatchObject({ ok: true })
+  expect(store.get().joinFor).toBeNull()
   expect(store.get().refusals).toEqual({})
   stop()
+})
+
+/** A visitor's page, on which joining makes them Ana. */
+function visiting(shown = board) {
+  const browser = aBrowser((body) => (body ? Response.json({ version: shown.version + 1 }) : boardFor('ana', shown)))
+  const page = aPage(null)
+  stopPage = page.start()
+  return { ...page, ...browser }
+}
+
+it('drops a waiting command if the visitor cancels, or presses something else', async () => {
+  const { run, join, cancelJoin, store } = visiting()
+  const presses = ['tea', 'naps'].map((topicId) => run({ type: 'vote', topicId }, 'board'))
+  cancelJoin()
+  expect(store.get().joinFor).toBeNull()
+
+  await join('Ana')
+  expect(await Promise.all(presses)).toMatchObject([{ ok: false }, { ok: false }])
+  expect([store.get().pending, store.get().refusals]).toEqual([[], {}])
+})
+
+it.each([
+  ['an anonymous topic', board, { anonymous: true }],
+  ['a topic under the Chatham House Rule', withTopics(aBoard({ chathamHouse: true })), {}],
+] as const)('holds back %s after joining, until it is sent again', async (_, shown, options) => {
+  const { run, join, store, asked } = visiting(shown)
+  const propose = () => run({ type: 'propose', title: 'Cups', details: '', ...options }, 'form')
+  const first = propose()
+  await join('Ana')
+  expect(await first).toMatchObject({ ok: false })
+  expect(store.get().refusals).toMatchObject({ form: { code: 'join-first' } })
+  expect(JSON.stringify(asked)).not.toContain('Cups')
+  expect(await propose()).toMatchObject({ ok: true })
+})
+
+it('sends a topic with a name right after joining', async () => {
+  const { run, join } = visiting()
+  const proposed = run({ type: 'propose', title: 'Cups', details: '' }, 'form')
+  await join('Ana')
+  expect(await proposed).toMatchObject({ ok: true })
+})
+
+it.each([
+  ['pointerup', 50],
+  ['pointercancel', 50],
+  ['pointermove', 400],
+])('holds the server’s changes during a press: after %s, for another %i ms', (name, ms) => {
+  vi.useFakeTimers()
+  const { store, window, stream } = visiting()
+  const receive = (present: number) =>
+    stream.dispatchEvent(new MessageEvent('presence', { data: JSON.stringify({ present }) }))
+  const presentAfter = (wait: number) => {
+    vi.advanceTimersByTime(wait)
+    return store.get().present
+  }
+
+  window.dispatchEvent(new Event('pointerdown'))
+  receive(1)
+  expect(presentAfter(300)).toBe(0)
+  receive(2)
+  window.dispatchEvent(new Event(name))
+  expect([presentAfter(ms - 1), presentAfter(1)]).toEqual([0, 2])
+
+  receive(3)
+  expect(presentAfter(10)).toBe(3)
 })
 
 it('confirms a new topic once it is saved, and nothing else', async () => {

@@ -1,13 +1,15 @@
-import { createElement, type FunctionComponent, type ReactNode } from 'react'
+import { createElement, type FunctionComponent } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/board-provider.tsx'
-import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
+import { atEvent } from './event.ts'
 
 // Static markup can't wait for code.
-await useModeratorControls.load()
+await Promise.all([useRunControls.load(), useTableComponents.load()])
 
 /** The HTML of a part of the board for a person, or for a visitor. Mo moderates. */
 export function shownTo<P extends object>(
@@ -21,7 +23,7 @@ export function shownTo<P extends object>(
   const me = who ? privateViewOfParticipant(board, who, moderator) : null
   const viewer = { member: who ? { id: `person-${who}`, name: who } : null, going: false, moderator }
   const first = { boardId: 'board', view: viewBoard(board, kind), me, present: 2, now: noon, viewer }
-  const children: ReactNode = createElement(part, props)
+  const children = atEvent(createElement(part, props))
   return renderToStaticMarkup(createElement(BoardProvider, { first, children }))
 }
 

@@ -1,25 +1,14 @@
 import { expect, it } from 'vitest'
+import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
+import { parseTimerLength } from '#components/board/dialogs/phase-timer-form.tsx'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
-import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
-import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
-const cup = (board = voting) => shownTo('ana', board, PhaseProgress, {})
-
-it('shows how many of the people present are done voting, as a ring and in words', () => {
-  expect(cup()).toContain('aria-label="0 of 2 done voting."')
-  const one = act(voting, by('bo'), { type: 'set-done', done: true })
-  expect(cup(one)).toContain('aria-label="1 of 2 done voting."')
-  expect(cup(one).match(/class="dot on"/g)).toHaveLength(1)
-  expect(wordsOf(cup(one))).toContain('1 of 2 done voting')
-  expect(wordsOf(cup(act(one, by('mo'), { type: 'set-paper-voters', count: 3 })))).toContain(' · 3 on paper')
-})
 
 it('never shows more votes than people after some have left', () => {
   const people = ['ana', 'bo', 'mo'].reduce(
@@ -29,20 +18,23 @@ it('never shows more votes than people after some have left', () => {
   expect(votingProgressOf({ view: viewBoard(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
 })
 
-it("shows everyone the phase's countdown, and neither countdown nor progress during the discussion", () => {
-  expect(cup(withTopics())).toBe('')
+it('shows the countdown and the progress in the bar', () => {
+  expect(wordsOf(shownTo('ana', voting, ChoosingBar, {}))).toContain('0 of 2 done')
+  const done = act(voting, by('bo'), { type: 'set-done', done: true })
+  const onPaper = act(done, by('mo'), { type: 'set-paper-voters', count: 3 })
+  const timed = act(onPaper, by('mo'), { type: 'start-clock', seconds: 90 })
+  expect(wordsOf(shownTo('ana', timed, ChoosingBar, {}))).toBe('3 votes left 1:30 1 of 2 done · 3 on paper I’m done')
+  expect(wordsOf(shownTo(null, timed, ChoosingBar, {}))).toBe('1:30')
   const proposing = act(withTopics(), by('mo'), { type: 'start-clock', seconds: 180 })
-  expect(wordsOf(shownTo(null, proposing, PhaseProgress, {}))).toBe('3:00 Time to propose topics')
-  const both = act(voting, by('mo'), { type: 'start-clock', seconds: 90 })
-  expect(wordsOf(cup(both))).toBe('1:30 Time to vote 0 of 2 done voting')
+  expect(wordsOf(shownTo(null, proposing, ChoosingBar, {}))).toBe('3:00')
 })
 
 it('offers "done" while people vote at the event, not before it', () => {
-  const left = (board = voting) => shownTo('ana', board, VotesLeft, {})
+  const left = (board = voting) => shownTo('ana', board, ChoosingBar, {})
   expect(left()).toMatch(/aria-pressed="false"[^>]*>.*I’m done/)
   expect(left(act(voting, by('ana'), { type: 'set-done', done: true }))).toContain('aria-pressed="true"')
   expect(wordsOf(left(withTopics()))).toBe('3 votes left')
-  expect(shownTo(null, voting, VotesLeft, {})).toBe('')
+  expect(wordsOf(shownTo(null, voting, ChoosingBar, {}))).toBe('')
 })
 
 it('announces that a countdown was started or stopped', () => {

@@ -2,13 +2,15 @@ import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/board-provider.tsx'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
-import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
+import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import type { Board, Instant } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
+import { atEvent } from './event.ts'
 
 // Static markup can't wait for code.
-await useModeratorControls.load()
+await Promise.all([useRunControls.load(), useTableComponents.load()])
 
 /** The server's HTML of a part of the board for one person. `mo` moderates; null sees the public view. */
 export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: ReactNode, now: Instant = noon): string {
@@ -25,7 +27,7 @@ export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: React
     view: viewBoard(board, moderator ? 'moderator' : who ? 'participant' : 'public'),
     me: who && privateViewOfParticipant(board, who, moderator),
   }
-  const page = createElement(BoardDialogs, {} as ComponentProps<typeof BoardDialogs>, part)
+  const page = atEvent(createElement(BoardDialogs, {} as ComponentProps<typeof BoardDialogs>, part))
   return renderToStaticMarkup(createElement(BoardProvider, { first } as ComponentProps<typeof BoardProvider>, page))
 }
 

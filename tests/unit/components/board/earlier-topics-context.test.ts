@@ -1,8 +1,8 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { TopicCard } from '#components/board/topics/card.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { Earlier, EarlierTopic } from '#lib/board/view/topic-origin'
@@ -33,8 +33,8 @@ const within = (first: Earlier, part: ReactNode) =>
   createElement(EarlierTopicsProvider, { first } as ComponentProps<typeof EarlierTopicsProvider>, part)
 const offered = (board: Board, first: Earlier, who: 'ana' | null = 'ana') =>
   drawn(board, who, within(first, createElement(EarlierTopics)))
-const card = (board: Board, first: Earlier, who: 'ana' | 'bo' = 'ana') =>
-  drawn(board, who, within(first, createElement(TopicCard, { topicId: 'here' })))
+const sheet = (board: Board, first: Earlier, who: 'ana' | 'bo' = 'ana') =>
+  drawn(board, who, within(first, createElement(TopicSheet, { topicId: 'here' })))
 
 it("offers topics of earlier meetings, one's own first, each with its origin and one button", () => {
   const shown = offered(aBoard(), known(tea, naps))
@@ -45,7 +45,7 @@ it("offers topics of earlier meetings, one's own first, each with its origin and
   )
   expect(shown).toContain('href="/notes/april"')
   expect(shown).toContain('aria-label="Bring up Tea"')
-  expect(shown).toContain('<details class="fold" open=""')
+  expect(shown).toContain('<details class="fold earlier needs-script" open=""')
 })
 
 it('shows the first few, without those already on the board, and none if the board takes no topics', () => {
@@ -57,16 +57,16 @@ it('shows the first few, without those already on the board, and none if the boa
   expect(offered(aBoard(), known())).toBe('')
 })
 
-it('shows on the card who carried a topic over, and who first proposed it', () => {
-  const adopted = wordsOf(card(bring(aBoard(), 'mo'), known(tea)))
+it('shows in its sheet who carried a topic over, and who first proposed it', () => {
+  const adopted = wordsOf(sheet(bring(aBoard(), 'mo'), known(tea)))
   expect(adopted).toContain('Brought up by Mo')
   expect(adopted).toContain('Proposed by Ana on April 16')
-  expect(wordsOf(card(bring(aBoard(), 'ana'), known(tea)))).toContain('Brought up by you')
-  const own = wordsOf(card(bring(aBoard(), 'bo'), known(tea), 'bo'))
+  expect(wordsOf(sheet(bring(aBoard(), 'ana'), known(tea)))).toContain('Brought up by you')
+  const own = wordsOf(sheet(bring(aBoard(), 'bo'), known(tea), 'bo'))
   expect(own).toContain('By you')
   expect(own).not.toContain('introduced')
-  expect(wordsOf(card(bring(aBoard(), 'mo', 'Coffee'), known(tea)))).toContain('Proposed by Ana as “Tea” on')
-  expect(wordsOf(card(bring(aBoard(), 'mo'), known()))).toContain('Carried over from an earlier event')
+  expect(wordsOf(sheet(bring(aBoard(), 'mo', 'Coffee'), known(tea)))).toContain('Proposed by Ana as “Tea” on')
+  expect(wordsOf(sheet(bring(aBoard(), 'mo'), known()))).toContain('Carried over from an earlier event')
 })
 
 it('shows the origin of a topic that is hidden on either board, without its title', () => {
@@ -78,7 +78,7 @@ it('shows the origin of a topic that is hidden on either board, without its titl
     [hidden, first],
     [bring(aBoard(), 'mo', 'Coffee'), unnamed],
   ] as const) {
-    const shown = wordsOf(card(board, { waiting: [], carried: [carried] }))
+    const shown = wordsOf(sheet(board, { waiting: [], carried: [carried] }))
     expect(shown).toContain('Proposed by Ana on April 16')
     expect(shown).not.toMatch(/Tea| as /)
   }

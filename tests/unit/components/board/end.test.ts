@@ -1,25 +1,33 @@
-import { createElement } from 'react'
+import { createElement, Fragment, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { BoardOutcomeList } from '#components/board/closing/board-outcome-list.tsx'
 import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
-import { ClosedSummary } from '#components/board/closing/closed-summary.tsx'
+import { ClosedBar, ClosedSummary } from '#components/board/closing/closed-summary.tsx'
 import { ClosingRound } from '#components/board/closing/closing-round.tsx'
-import { EventRatingCard } from '#components/board/closing/event-rating-card.tsx'
+import { RatingResult, RatingScale } from '#components/board/closing/event-rating.tsx'
+import { NextEventCard } from '#components/board/closing/next-event-card.tsx'
+import { TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
+import { TimeSpent } from '#components/board/closing/time-spent.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
+import type { BoardEvent } from '#components/board/parts/event-context.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 import { drawn } from './drawn.ts'
+import { atEvent } from './event.ts'
 
 const closed = (board: Board = discussingTea()) => act(board, by('mo'), { type: 'set-phase', phase: 'closed' })
 const rate = (board: Board, who: string, value: number) => act(board, by(who), { type: 'rate', value })
-const event = {
-  ...{ id: 'event', slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true, hasNotes: false },
-  ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z', logoUrl: null, joinAddress: null },
+
+function Rating(): ReactNode {
+  return createElement(Fragment, {}, createElement(RatingScale), createElement(RatingResult))
+}
+
+function ClosedPage(changes: Partial<BoardEvent>): ReactNode {
+  return atEvent(createElement(Fragment, {}, createElement(ClosedSummary), createElement(ClosedBar)), changes)
 }
 
 it('asks participants for a rating, with five radio buttons that are labeled at both ends', () => {
-  const asked = shownTo('ana', rate(closed(), 'ana', 4), EventRatingCard, {})
+  const asked = shownTo('ana', rate(closed(), 'ana', 4), Rating, {})
   expect(asked.match(/type="radio"/g)).toHaveLength(5)
   expect(asked).toMatch(/<input type="radio" name="rating" checked="" value="4"\/>/)
   expect(wordsOf(asked)).toContain('1 of 5 , Not really')
@@ -28,12 +36,12 @@ it('asks participants for a rating, with five radio buttons that are labeled at 
 })
 
 it('does not ask viewers who have not joined, but shows them the result', () => {
-  expect(shownTo(null, closed(), EventRatingCard, {})).toBe('')
+  expect(shownTo(null, closed(), Rating, {})).toBe('')
   const three = rate(rate(rate(closed(), 'ana', 5), 'bo', 2), 'mo', 5)
-  const read = shownTo(null, three, EventRatingCard, {})
+  const read = shownTo(null, three, Rating, {})
   expect(read).not.toContain('radio')
-  expect(wordsOf(read)).toBe('How people rated the hour Rated 4.0 out of 5 by 3 people')
-  expect(wordsOf(shownTo('bo', three, EventRatingCard, {}))).toContain('5 of 5 , Definitely 2 ratings')
+  expect(wordsOf(read)).toBe('Rated 4.0 out of 5 by 3 people')
+  expect(wordsOf(shownTo('bo', three, Rating, {}))).toContain('5 of 5 2 ratings')
 })
 
 it('shows how many people have answered, and an average from three ratings on', () => {
@@ -45,31 +53,39 @@ it('shows how many people have answered, and an average from three ratings on', 
 it('shows moderators the remaining topics, with a button for each and one for all', () => {
   const board = act(closed(withTopics()), by('mo'), { type: 'drop-topic', topicId: 'tea' })
   const stayed = shownTo('mo', board, CarryOverList, {})
-  expect(wordsOf(stayed)).toContain('1 of 2 carried over')
+  expect(wordsOf(shownTo('mo', board, NextEventCard, { next: null }))).toBe('1 topic is carried over Change')
   expect(stayed).toContain('aria-label="Carry over Tea"')
   expect(stayed).toContain('aria-label="Drop Naps"')
   expect(wordsOf(stayed)).toMatch(/Drop all Carry all over$/)
-  expect(shownTo('ana', board, CarryOverList, {})).toBe('')
+  expect(shownTo('ana', board, NextEventCard, { next: null })).toBe('')
 })
 
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
-const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) => wordsOf(shownTo(who, board, ClosingRound, {}))
+const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) =>
+  wordsOf(shownTo(who, board, ClosingRound, { wasHeld: true }))
 
 it('asks participants for a takeaway until they have one, and shows their own first', () => {
-  expect(round(null, closed())).toBe('')
+  expect(round(null, closed())).toBe('This board is closed.')
   const one = say(closed(), 'ana', 'Brew')
   expect(round('bo', one)).toMatch(/What’s your takeaway\?.*Brew Ana$/)
   expect(round('bo', say(one, 'bo', 'Nap'))).toBe(
-    'Closing round 2 takeaways Thank you. One more thing: rate the hour . Nap You Edit Take back Brew Ana',
+    'Takeaways Thank you. One more thing: rate the hour . Nap You Brew Ana',
   )
-  expect(round(null, one)).toBe('Closing round 1 takeaway Brew')
-  expect(round('mo', one)).toMatch(/Brew Ana Hide$/)
+  expect(round(null, one)).toBe('Takeaways Brew')
+})
+
+it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a moderator hide it: %o', (settings) => {
+  const board = say(closed(withTopics(aBoard(settings))), 'ana', 'Brew')
+  const hasMenu = (who: string) => shownTo(who, board, ClosingRound, { wasHeld: true }).includes('More for Brew')
+  const sheet = (who: string) => wordsOf(shownTo(who, board, TakeawaySheet, { lineId: 'Brew' }))
+  expect(['ana', 'mo', 'bo'].map(hasMenu)).toEqual([true, true, false])
+  expect(['ana', 'mo', 'bo'].map(sheet)).toEqual(['Brew Edit your takeaway Take back', 'Brew Hide', 'Brew'])
 })
 
 it('shows no name or avatar beside a takeaway under the Chatham House Rule', () => {
   const board = say(closed(withTopics(aBoard({ chathamHouse: true }))), 'ana', 'Brew')
-  expect(shownTo('mo', board, ClosingRound, {})).not.toMatch(/\bAna\b|data-initials/)
-  expect(round('ana', board)).toMatch(/Brew You Edit Take back$/)
+  expect(shownTo('mo', board, ClosingRound, { wasHeld: true })).not.toMatch(/\bAna\b|data-initials/)
+  expect(round('ana', board)).toMatch(/Brew You$/)
 })
 
 it('lists remaining topics by their votes, parked ones too', () => {
@@ -78,48 +94,49 @@ it('lists remaining topics by their votes, parked ones too', () => {
   expect(wordsOf(shownTo('mo', board, CarryOverList, {}))).toMatch(/Naps.*Tea/)
 })
 
-it('shows takeaways, rating, notes and remaining topics in this order', () => {
+it('shows takeaways, decisions and remaining topics in this order, and has the rating and the notes in the bar', () => {
   const noted = act(discussingTea(), by('ana'), { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Green' })
-  const page = wordsOf(drawn(say(closed(noted), 'ana', 'Brew'), 'mo', createElement(ClosedSummary, { event })))
+  const page = wordsOf(drawn(say(closed(noted), 'ana', 'Brew'), 'mo', createElement(ClosedPage)))
   const at = [
     'Brew',
-    'Decision: Green',
+    'Decision · Tea Green',
+    '1 topic is carried over',
     'Was the hour worth your time?',
-    'Review them, then publish them.',
-    'Carry over to the next event',
+    'Your draft is ready.',
   ].map((words) => page.indexOf(words))
   expect(at).toEqual(at.toSorted((a, b) => a - b))
   expect(at).not.toContain(-1)
 })
 
 it('links to the notes for those who may write them, but not for moderators of this board only', () => {
-  expect(wordsOf(drawn(closed(), 'mo', createElement(ClosedSummary, { event })))).toContain('Edit notes')
-  const madeHere = wordsOf(shownTo('mo', closed(), ClosedSummary, { event }))
+  expect(wordsOf(drawn(closed(), 'mo', createElement(ClosedPage)))).toContain('Edit notes')
+  const madeHere = wordsOf(shownTo('mo', closed(), ClosedPage, {}))
   expect(madeHere).toContain('Notes will be up once an organizer has reviewed them.')
   expect(madeHere).not.toContain('Edit notes')
 })
 
 it('asks for no takeaway and no rating if the board was closed before its meeting', () => {
   const asks = (startsAt: string) =>
-    wordsOf(shownTo('ana', closed(withTopics()), ClosedSummary, { event: { ...event, startsAt } })).match(
-      /takeaway\?|worth your time/g,
-    )
+    wordsOf(shownTo('ana', closed(withTopics()), ClosedPage, { startsAt })).match(/takeaway\?|worth your time/g)
   expect(asks('1970-01-01T00:00:00Z')).toHaveLength(2)
   expect(asks('2999-01-01T00:00:00Z')).toBeNull()
 })
 
-it('names each topic once, and folds the rest away', () => {
+it('names discussed topics with their time and their decisions, and folds the rest away', () => {
   const noted = act(discussingTea(), by('ana'), { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Green' })
-  for (const board of [closed(noted), closed()]) {
-    const page = drawn(board, 'mo', createElement(ClosedSummary, { event }))
+  for (const [board, named] of [
+    [closed(noted), ['Tea', 'Tea']],
+    [closed(), ['Tea']],
+  ] as const) {
+    const page = drawn(board, 'mo', createElement(ClosedPage))
     const unfolded = wordsOf(page.replace(/<details.*?<\/details>/g, ''))
-    expect(unfolded.match(/Tea|Naps/g)).toEqual(['Tea', 'Naps'])
-    expect(wordsOf(page)).toMatch(/All topics and notes Discussed 1 Tea .* Not reached 1 Naps/)
+    expect(unfolded.match(/Tea|Naps/g)).toEqual(named)
+    expect(wordsOf(page)).toMatch(/All topics and notes Discussed Tea .* Not reached Naps/)
   }
 })
 
 it('names the table that discussed a topic', () => {
   const split = act(discussingTea(), by('mo'), { type: 'set-tables', count: 2 })
   const named = act(split, by('mo'), { type: 'name-table', table: 1, name: 'Online' })
-  expect(wordsOf(shownTo('ana', closed(named), BoardOutcomeList, {}))).toBe('From the discussion Tea Table 1: Online')
+  expect(wordsOf(shownTo('ana', closed(named), TimeSpent, {}))).toContain('Tea Table 1: Online')
 })

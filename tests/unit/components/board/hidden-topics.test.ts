@@ -6,11 +6,7 @@ import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.t
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { wordsOf } from './cards.ts'
-
-const event = {
-  ...{ id: 'board', slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true, hasNotes: false },
-  ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z', joinAddress: null, logoUrl: null },
-}
+import { event } from './event.ts'
 
 // Tea is Ana's, Naps are Bo's.
 const board = withTopics(aBoard({ topicsHidden: true }))
@@ -32,13 +28,13 @@ function read(who: string, cancelled = false, seen = board): string {
 }
 
 it('says how many topics others have proposed, and when they show', () => {
-  expect(read('ana')).toMatch(/1 topic from other people\. You’ll see each other’s topics when voting starts\. Tea/)
-  expect(read('mo')).toMatch(/Only moderators can see all topics until voting starts\. Tea.*Naps/)
+  expect(read('ana')).toMatch(/1 topic from other people\. You’ll see each other’s topics when voting starts\. .*Tea/)
+  expect(read('mo')).toMatch(/Only moderators can see all topics until voting starts\. .*Tea.*Naps/)
 })
 
 it('never says that there are no topics while others have some', () => {
   const without = act(board, by('ana'), { type: 'withdraw-topic', topicId: 'tea' })
-  expect(read('ana', false, without)).toContain('You haven’t proposed a topic yet. What should we talk about?')
+  expect(read('ana', false, without)).toContain('You haven’t proposed a topic yet.')
   expect(read('ana', false, aBoard({ topicsHidden: true }))).toContain('No topics yet.')
   const onPage = (secret: number) => {
     const topics: TopicsView = { stage: 'before', live: false, proposing: true, voting: false, topics: [], secret }

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { JoinForm } from '#components/board/join-form.tsx'
+import { JoinForm } from '#components/board/seat/join-form.tsx'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/person/schema'
 import { withTopics } from '#tests/unit/board/boards'
@@ -12,7 +12,7 @@ it.each([
   ['half an emoji', '🍵'.slice(0, 1), '/events/may/board?idea=%EF%BF%BD#propose'],
   ['an idea that is too long for that', '茶'.repeat(40), '/events/may/board'],
 ])('leads back to the board after signing in, with %s', (_, idea, back) => {
-  const form = drawn(withTopics(), null, createElement(JoinForm, { slug: 'may', idea }))
+  const form = drawn(withTopics(), null, createElement(JoinForm, { idea }))
   expect(form).toContain(`href="${paths.signIn(back)}"`)
   expect(returnPath.parse(back)).toBe(back)
 })

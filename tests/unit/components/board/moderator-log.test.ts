@@ -3,11 +3,12 @@ import { expect, it } from 'vitest'
 import { ModeratorLog } from '#components/board/dialogs/moderator-log.tsx'
 import { act, by, discussingTea, minutes, noon } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
+import { atEvent } from './event.ts'
 
 const mo = by('mo')
 const removed = act(discussingTea(), mo, { type: 'remove-participant', participantId: 'bo' }, noon + minutes(3))
 const log = (board: typeof removed, who: 'ana' | 'mo' | null) =>
-  wordsOf(drawn(board, who, createElement(ModeratorLog, { timeZone: 'Asia/Kolkata' })))
+  wordsOf(drawn(board, who, atEvent(createElement(ModeratorLog), { timeZone: 'Asia/Kolkata' })))
 
 it("lists acts, latest first, in the event's time zone", () => {
   expect(log(removed, 'ana')).toBe(

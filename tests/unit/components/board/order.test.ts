@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
-import { TopicList } from '#components/board/topics/list.tsx'
+import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
+import { FoldedTopics } from '#components/board/topics/list.tsx'
 import { type Move, moveTopicCommandOf, openTopicIds } from '#components/board/topics/reorder-topics.ts'
-import { TopicDragHandle } from '#components/board/topics/topic-drag-handle.tsx'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { applyPendingCommands } from '#lib/board/view/optimistic-updates'
@@ -74,25 +75,25 @@ it("announces a moved topic's place, and shows it there before the server answer
   )
 })
 
-it('shows handles to moderators only, and tells everyone that the order was made by hand', () => {
-  const props = { topicId: 'tea', title: 'Tea' }
-  expect(shownTo('mo', more, TopicDragHandle, props)).toContain('aria-label="Move Tea: arrow keys, or drag"')
-  expect(shownTo('bo', more, TopicDragHandle, props)).toBe('')
-  const list = (board: Board) => wordsOf(shownTo('bo', board, TopicList, { status: 'open', title: 'Topics' }))
-  expect(list(more)).toContain('Topics 5 ')
-  const placed = act(more, by('mo'), { type: 'move-topic', topicId: 'emus', beforeId: 'tea' })
-  expect(list(placed)).toContain('Topics 5 · in the moderator’s order emus')
+const sheet = (who: string, board: Board) => shownTo(who, board, TopicSheet, { topicId: 'tea' })
+const page = (who: string, board: Board) => shownTo(who, board, ChoosingLayout, { idea: '', actions: null })
+
+it('lets only moderators drag and move topics', () => {
+  expect(page('mo', more)).toContain('sortable')
+  expect(page('bo', more)).not.toContain('sortable')
+  expect(wordsOf(sheet('mo', more))).toContain('Move to top Move up Move down')
+  expect(sheet('bo', more)).not.toContain('Move')
 })
 
 it('shows a parked topic separately, which moderators can bring back', () => {
   const voted = act(more, by('bo'), { type: 'vote', topicId: 'tea' })
   const parked = act(voted, by('mo'), { type: 'park-topic', topicId: 'tea' })
-  const list = (who: string) => shownTo(who, parked, TopicList, { status: 'parked', title: 'Parked' })
-  expect(list('mo')).toContain('aria-label="Put Tea back among the topics"')
-  expect(wordsOf(list('bo'))).toMatch(/^Parked 1 Tea/)
-  expect(list('bo')).toContain('aria-label="Take back your vote for Tea"')
+  const list = (who: string) => shownTo(who, parked, FoldedTopics, { status: 'parked' as const })
+  expect(sheet('mo', parked)).toContain('Back to the list')
+  expect(wordsOf(list('bo'))).toMatch(/^Parked · 1 Tea/)
+  expect(list('bo')).toContain('aria-label="Voted. Take back your vote for Tea"')
   expect(list('ana')).not.toContain('Vote for Tea')
-  expect(list('bo')).not.toContain('Back to the list')
+  expect(sheet('bo', parked)).not.toContain('Back to the list')
 })
 
 it('shows what was merged into a topic, and tells people who voted for both that they got a vote back', () => {
@@ -103,7 +104,7 @@ it('shows what was merged into a topic, and tells people who voted for both that
   expect(card('ana')).toContain(`Includes Naps ${voteBack}`)
   expect(card('bo')).toContain('Includes Naps')
   expect(card('bo')).not.toContain(voteBack)
-  expect(shownTo('mo', merged, TopicCard, { topicId: 'tea' })).toContain('aria-label="Unmerge Naps"')
+  expect(sheet('mo', merged)).toContain('Unmerge Naps')
 })
 
 it('tells people who got a vote back because the merged topic is their own', () => {

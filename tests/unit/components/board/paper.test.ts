@@ -1,12 +1,14 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
+import { BoardMenu } from '#components/board/dialogs/board-menu.tsx'
 import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
-import { ToolMenuItems } from '#components/board/moderator-tool-buttons.tsx'
-import { PhaseBar } from '#components/board/phase-bar.tsx'
+import { ChoosingHead } from '#components/board/topics/choosing-head.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
+import { Bar } from './bars.ts'
 import { shownTo, wordsOf } from './cards.ts'
 
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
@@ -108,36 +110,34 @@ it('says in another vote that votes on discussed topics are available again', ()
   const done = (board: Board, topicId: string) =>
     act(act(board, by('mo'), { type: 'start-topic', topicId }), by('mo'), { type: 'finish-topic' })
   const again = act(done(discussing, 'tea'), by('mo'), { type: 'set-phase', phase: 'voting' })
-  expect(wordsOf(shownTo('mo', again, PhaseBar, {}))).toContain(
-    'Start the discussion Everyone got back their votes on discussed topics. Wait until everyone’s done.',
-  )
-  expect(wordsOf(shownTo('mo', voting, PhaseBar, {}))).not.toContain('got back')
+  const head = (board: Board) =>
+    wordsOf(shownTo('mo', board, ChoosingHead, { idea: '', filter: null, size: 'large' as const }))
+  expect(head(again)).toContain('Everyone got back their votes on discussed topics.')
+  expect(head(voting)).not.toContain('got back')
 })
 
 it('has one button for the next phase, and Undo after it was pressed', () => {
-  const bar = (board: Board) => wordsOf(shownTo('mo', board, PhaseBar, {}))
-  expect(bar(aBoard())).toContain('Ask everyone to add a topic.')
-  const event = { slug: 'may', joinAddress: 'https://example.org/b/abc' }
-  const first = wordsOf(shownTo('mo', aBoard(), PhaseBar, { event }))
-  expect(first).toContain('Invite people Then ask everyone to add a topic.')
-  expect(bar(withTopics())).toContain('Start voting Wait until there’s enough to choose from.')
+  const bar = (board: Board, who = 'mo') => wordsOf(shownTo(who, board, Bar, { of: ChoosingBar }))
+  expect(bar(aBoard())).toBe('3 votes left Invite people')
+  expect(bar(withTopics())).toBe('3 votes left Start voting')
   const voted = act(voting, by('ana'), { type: 'vote', topicId: 'tea' })
-  expect(bar(voted)).toContain('Start the discussion Wait until everyone’s done. This reveals the votes.')
+  expect(bar(voted)).toMatch(/Start the discussion$/)
+  expect(bar(voted, 'ana')).not.toMatch(/Start|Undo/)
   expect(bar(voted)).toContain('You started voting Undo')
   expect(bar(act(voted, by('mo'), { type: 'fresh-ballots' }))).toContain('You reset the votes Undo')
 })
 
 it('offers moderators to reset votes, enter paper votes and change settings where each is possible', () => {
-  const bar = (board: Board) => wordsOf(shownTo('mo', board, ToolMenuItems, { onSetTimer() {}, onTables() {} }))
-  expect(bar(aBoard())).toContain('Enter paper votes…')
-  expect(bar(aBoard())).not.toContain('Reset votes…')
+  const menu = (board: Board) => wordsOf(shownTo('mo', board, BoardMenu, {}))
+  expect(menu(aBoard())).toContain('Enter paper votes…')
+  expect(menu(aBoard())).not.toContain('Reset votes…')
   const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
-  expect(bar(voted)).toContain('Reset votes…')
+  expect(menu(voted)).toContain('Reset votes…')
   const hidden = act(voting, by('ana'), { type: 'vote', topicId: 'tea' })
-  expect(bar(hidden)).toContain('Reset votes…')
-  const discussing = bar(act(voting, by('mo'), { type: 'set-phase', phase: 'discussing' }))
+  expect(menu(hidden)).toContain('Reset votes…')
+  const discussing = menu(act(voting, by('mo'), { type: 'set-phase', phase: 'discussing' }))
   expect(discussing).not.toContain('Enter paper votes…')
   expect(discussing).not.toContain('Set a timer')
   expect(discussing).toContain('Settings…')
-  expect(shownTo('ana', voted, PhaseBar, {})).toBe('')
+  expect(wordsOf(shownTo('ana', voted, BoardMenu, {}))).not.toMatch(/Voting|Close|timer|votes|Tables|Settings/)
 })

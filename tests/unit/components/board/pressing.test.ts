@@ -1,16 +1,19 @@
-import { type ComponentProps, createElement, type FunctionComponent, type ReactNode } from 'react'
+import { type ComponentProps, createElement, type FunctionComponent, isValidElement, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
-import { InviteDialogContent } from '#components/board/dialogs/invite.tsx'
+import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
 import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
+import { ShareSheet } from '#components/board/dialogs/share.tsx'
+import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
-import { PhaseBar } from '#components/board/phase-bar.tsx'
-import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
+import { boardPlace } from '#components/board/live/places.ts'
+import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import { DoneVotingButton } from '#components/board/voting/voting-progress.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
+import { Bar } from './bars.ts'
 import { shownTo } from './cards.ts'
 
 type Props = ComponentProps<'button'>
@@ -20,19 +23,26 @@ const buttons: Props[] = []
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
 
-vi.mock('#components/ui/button.tsx', () => ({
-  Button: (props: Props) => {
-    buttons.push(props)
-    return createElement('button', { type: 'button', 'aria-busy': props['aria-busy'] })
-  },
-}))
+// Static markup has no handlers, so record each button's props as it is made.
+vi.mock('react/jsx-dev-runtime', async (original) => {
+  const runtime = await original<typeof import('react/jsx-dev-runtime')>()
+  const jsxDEV: typeof runtime.jsxDEV = (type, props, ...rest) => {
+    if (type === 'button') buttons.push(props as Props)
+    return runtime.jsxDEV(type, props, ...rest)
+  }
+  return { ...runtime, jsxDEV }
+})
 
-const nameOf = ({ 'aria-label': label, children }: Props): string =>
-  label ??
-  [children]
-    .flat(3)
-    .filter((part) => typeof part === 'string')
-    .join('')
+// Dropdowns are always open.
+vi.mock('#components/board/parts/dropdown.tsx', () => ({ Dropdown: ({ children }: Props) => children }))
+
+function textOf(node: ReactNode): string {
+  if (Array.isArray(node)) return node.map(textOf).join('')
+  if (isValidElement<Props>(node)) return textOf(node.props.children)
+  return typeof node === 'string' ? node : ''
+}
+
+const nameOf = ({ 'aria-label': label, children }: Props): string => label ?? textOf(children)
 
 type UnderWay = { command: CommandDraft; place: string }[]
 
@@ -88,26 +98,19 @@ const talking = ['ana', 'bo'].reduce(
 )
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
 const stacking = act(withTopics(aBoard({ stacking: true })), by('mo'), { type: 'set-phase', phase: 'voting' })
-const tea = { topicId: 'tea', title: 'Tea', hidden: false }
-const invite = { address: 'https://meet.example.org/b/7XK2QD', slug: 'chat', close: () => undefined }
+const tea = { topicId: 'tea', title: 'Tea', isUnavailable: false }
+const hands = { close: () => undefined }
 
 it('sends one command for a double click, whose second half may hit what has taken its place', () => {
   const tries = [
-    {
-      name: 'Pause',
-      page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}),
-    },
-    {
-      name: 'Lower Ana’s hand',
-      page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}),
-    },
-    { name: 'Raise hand', page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}) },
-    {
-      name: 'Lock board',
-      page: inHands.bind(null, 'mo', voting, InviteDialogContent as FunctionComponent<object>, invite),
-    },
-    { name: 'I’m done', page: inHands.bind(null, 'ana', voting, DoneVotingButton, {}) },
-    { name: 'Vote for Tea', page: inHands.bind(null, 'ana', voting, VoteButton as FunctionComponent<object>, tea) },
+    { name: 'Pause', page: () => inHands('mo', talking, DiscussionBar, {}) },
+    { name: 'Take off a minute', page: () => inHands('mo', talking, DiscussionBar, {}) },
+    { name: 'Next topic', page: () => inHands('mo', talking, Bar, { of: DiscussionBar }) },
+    { name: 'Lower Ana’s hand', page: () => inHands('mo', talking, RaisedHandsSheet, hands) },
+    { name: 'Raise hand', page: () => inHands('mo', talking, DiscussionBar, {}) },
+    { name: 'Lock board', page: () => inHands('mo', voting, ShareSheet, {}) },
+    { name: 'I’m done', page: () => inHands('ana', voting, DoneVotingButton, {}) },
+    { name: 'Vote for Tea', page: () => inHands('ana', voting, VoteButton, tea) },
   ]
   for (const { name, page } of tries) {
     const { click, sent } = page()
@@ -122,11 +125,11 @@ it('sends one command for a double click, whose second half may hit what has tak
 })
 
 it('accepts each click on a button that is meant to be pressed repeatedly', () => {
-  const clock = inHands('mo', talking, CurrentTopicPanel, {})
+  const clock = inHands('mo', talking, DiscussionBar, {})
   for (const detail of [1, 2, 3]) clock.click('+1 min: add one minute', detail)
   expect(clock.sent()).toHaveLength(3)
-  const card = inHands('ana', stacking, VoteButton, tea)
-  for (const detail of [1, 2]) card.click('Vote for Tea', detail)
+  const card = inHands('ana', act(stacking, by('ana'), { type: 'vote', topicId: 'tea' }), VoteButton, tea)
+  for (const detail of [1, 2]) card.click('Vote again for Tea', detail)
   expect(card.sent()).toHaveLength(2)
 })
 
@@ -140,26 +143,23 @@ it('shows progress on the pressed button only, not on others at the same place',
   const three = act(withTopics(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
   const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
   expect(busy('mo', three, [ParticipantList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
-  const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: 'hands' }
-  expect(busy('mo', talking, [CurrentTopicPanel, {}], call)).toEqual(['Call on Bo'])
-  const go = {
-    command: { type: 'set-phase' as const, from: 'voting' as const, phase: 'discussing' as const },
-    place: 'phase',
-  }
-  expect(busy('mo', voting, [PhaseBar, {}], go)).toEqual(['Discussing'])
-  const park = { command: { type: 'park-topic' as const, topicId: 'tea' }, place: 'topic tea' }
+  const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: boardPlace }
+  expect(busy('mo', talking, [RaisedHandsSheet, hands], call)).toEqual(['Call on Bo'])
+  const next = { command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps' }, place: boardPlace }
+  expect(busy('mo', talking, [Bar, { of: DiscussionBar }], next)).toEqual(['Next topic'])
+  const park = { command: { type: 'park-topic' as const, topicId: 'tea' }, place: boardPlace }
   expect(busy('mo', voting, [VoteButton, tea], park)).toEqual([])
 })
 
 it('names what was shown when it was pressed: the timebox, the topic, or the phase the board will be in by then', () => {
-  const clock = inHands('mo', talking, CurrentTopicPanel, {})
+  const clock = inHands('mo', talking, DiscussionBar, {})
   for (const name of ['Pause', 'Start thumb vote']) clock.click(name, 1)
   expect(clock.sent()).toMatchObject([{ timeboxId: 'box' }, { timeboxId: 'box' }])
-  const speakers = inHands('mo', talking, CurrentTopicPanel, {})
+  const speakers = inHands('mo', talking, DiscussionBar, {})
   speakers.click('Next speaker: Ana', 1)
   expect(speakers.sent()).toMatchObject([{ type: 'call-on', topicId: 'tea' }])
-  const go = { command: { type: 'set-phase' as const, phase: 'discussing' as const }, place: 'phase' }
-  const phases = inHands('mo', voting, PhaseBar, {}, [go])
+  const go = { command: { type: 'set-phase' as const, phase: 'discussing' as const }, place: boardPlace }
+  const phases = inHands('mo', voting, PhaseItems, {}, [go])
   phases.click('Collecting', 1)
   expect(phases.sent().at(-1)).toEqual({ type: 'set-phase', phase: 'collecting', from: 'discussing' })
 })
@@ -168,10 +168,10 @@ it('starts voting at once and keeps the votes, but not during a topic', () => {
   const more = act(withTopics(), by('ana'), { type: 'propose', id: 'cups', title: 'Cups', details: '' })
   const voted = act(more, by('ana'), { type: 'vote', topicId: 'naps' })
   const once = act(discussingTea(voted), by('mo'), { type: 'finish-topic' })
-  const running = inHands('mo', act(once, by('mo'), { type: 'start-topic', topicId: 'cups' }), PhaseBar, {})
+  const running = inHands('mo', act(once, by('mo'), { type: 'start-topic', topicId: 'cups' }), PhaseItems, {})
   running.click('Voting', 1)
   expect(running.refused()).toEqual(['topic-in-progress'])
-  const between = inHands('mo', once, PhaseBar, {})
+  const between = inHands('mo', once, PhaseItems, {})
   between.click('Voting', 1)
   expect(between.refused()).toEqual([])
   expect(between.sent()).toEqual([{ type: 'set-phase', phase: 'voting', from: 'discussing' }])
@@ -186,7 +186,7 @@ it('asks before a moderator steps down', () => {
 })
 
 it('does nothing for Next speaker while no hand is up', () => {
-  const stage = inHands('mo', discussingTea(), CurrentTopicPanel, {})
+  const stage = inHands('mo', discussingTea(), DiscussionBar, {})
   stage.click('Next speaker', 1)
   expect([stage.named('Next speaker'), stage.sent(), stage.refused()]).toEqual([true, [], []])
 })

@@ -1,10 +1,10 @@
-import { createElement, type ReactNode } from 'react'
+import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { BoardHeader } from '#components/board/board-header.tsx'
+import { BoardHeader } from '#components/board/header/header.tsx'
 import { TopicQueue } from '#components/board/stage/topic-queue.tsx'
-import { useEventEnd } from '#components/board/stage/use-event-end.ts'
 import { act, by, discussingTea, minutes, noon, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
+import { atEvent } from './event.ts'
 
 const event = {
   ...{ slug: 'chat', timeZone: 'Europe/Vienna' },
@@ -12,18 +12,13 @@ const event = {
   hasTime: true,
 }
 const two = act(discussingTea(), by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
-/** The queue of a meeting and the board's header, which show the same end. */
-function Queued(meeting: typeof event): ReactNode {
-  const until = useEventEnd(meeting)
-  return createElement(TopicQueue, { until, timeZone: meeting.timeZone })
-}
 const queue = (now: number, change: Partial<typeof event> = {}) =>
-  wordsOf(drawn(two, 'ana', createElement(Queued, { ...event, ...change }), now))
+  wordsOf(drawn(two, 'ana', atEvent(createElement(TopicQueue), { ...event, ...change }), now))
 
 it('shows how many topics fit, with times in the event’s time zone', () => {
-  expect(queue(noon)).toContain('To discuss Time for all of these')
+  expect(queue(noon)).toContain('Time for all of these')
   const late = queue(noon + minutes(50))
-  expect(late).toContain('Time for 1 of 2 ')
+  expect(late).toContain('Time for 1 of 2')
   expect(late).toMatch(/Cats .*We probably won’t get past here by 2:00 PM.* Naps/)
   expect(queue(noon + minutes(58))).toMatch(/We probably won’t get to these by 2:00 PM.* Naps/)
 })
@@ -31,7 +26,7 @@ it('shows how many topics fit, with times in the event’s time zone', () => {
 it('says if the order was made by hand', () => {
   expect(queue(noon)).not.toContain('order')
   const moved = act(two, by('mo'), { type: 'move-topic', topicId: 'cats', beforeId: 'naps' })
-  expect(wordsOf(drawn(moved, 'ana', createElement(Queued, event), noon))).toContain(
+  expect(wordsOf(drawn(moved, 'ana', atEvent(createElement(TopicQueue), event), noon))).toContain(
     'Time for all of these · in the moderator’s order',
   )
 })
@@ -44,16 +39,13 @@ it('follows a meeting that was moved, and shows no finish line without an end ti
 })
 
 it('shows the time left in the header, by the same end as the queue', () => {
-  const whole = {
-    ...{ id: 'chat', title: 'Chat', startsAt: new Date(noon).toISOString(), ...event },
-    ...{ hasNotes: false, joinAddress: null, logoUrl: null },
-  }
   const head = (change: Partial<typeof event> = {}, board = two, now = noon + minutes(50)) =>
-    wordsOf(drawn(board, 'ana', createElement(BoardHeader, { event: { ...whole, ...change } }), now))
-  expect(head()).toContain('Ends 2:00 PM · 10 min left')
-  expect(head({ endsAt: new Date(noon + minutes(90)).toISOString() })).toContain('Ends 2:30 PM · 40 min left')
+    wordsOf(drawn(board, 'ana', atEvent(createElement(BoardHeader), { ...event, ...change }), now))
+  expect(head()).toContain('10 min left · Ends 2:00 PM')
+  expect(head({ endsAt: new Date(noon + minutes(90)).toISOString() })).toContain('40 min left · Ends 2:30 PM')
   expect(head({ hasTime: false })).not.toContain('left')
   expect(head({}, withTopics(), noon - minutes(10))).toContain('Starts 1:00 PM')
-  for (const now of [noon - minutes(24 * 60), noon + minutes(10)])
-    expect(head({}, withTopics(), now)).not.toMatch(/Starts|Ends/)
+  expect(head({}, withTopics(), noon + minutes(10))).toContain('50 min left')
+  for (const now of [noon - minutes(24 * 60), noon + minutes(70)])
+    expect(head({}, withTopics(), now)).not.toMatch(/Starts|End/)
 })

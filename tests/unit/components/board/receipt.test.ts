@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
+import { AnonymousCheckbox } from '#components/board/topics/topic-option-fields.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
@@ -31,8 +32,14 @@ it('shows nothing to people who have not voted, nor before the meeting', () => {
 
 it('offers to propose anonymously, and explains it; existing topics stay as they are', () => {
   const form = (topicId?: string) =>
-    shownTo('ana', withTopics(), TopicForm, { scope: 'x', ...(topicId && { topicId }) })
-  expect(wordsOf(form())).toContain('Post anonymously No one on the board sees your name, not even moderators.')
+    shownTo('ana', withTopics(), TopicForm, { scope: 'dialog' as const, ...(topicId && { topicId }) })
+  expect(form()).toContain('name="anonymous"')
+  const checked = shownTo('ana', withTopics(), AnonymousCheckbox, {
+    ref: { current: null },
+    scope: 'page',
+    isChecked: true,
+  })
+  expect(wordsOf(checked)).toContain('Post anonymously No one on the board sees your name, not even moderators.')
   expect(form('tea')).not.toContain('name="anonymous"')
 })
 

@@ -14,7 +14,6 @@ const list = (
   found: Partial<ComponentProps<typeof SimilarTopics>['found']> = { here },
 ) =>
   shownTo(who, board, SimilarTopics, {
-    id: 'similar',
     found: { here: [], earlier: [], ...found },
     onVoted: () => undefined,
     onLeave: undefined,

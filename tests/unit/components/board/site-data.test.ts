@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/shortcut-keys.ts'
 import { playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
+import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/shortcuts/shortcut-keys.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

@@ -1,9 +1,11 @@
-import { createElement } from 'react'
+import { createElement, type ReactNode } from 'react'
 import { describe, expect, it } from 'vitest'
+import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
-import { DiscussionActionBar } from '#components/board/stage/discussion-action-bar.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
 import {
   aBoard,
@@ -18,6 +20,7 @@ import {
   withTopics,
 } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
+import { Bar } from './bars.ts'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const opened = noon + minutes(5)
@@ -25,6 +28,10 @@ const closed = opened + seconds(20)
 const stage = (board: Board, who: 'ana' | 'bo' | 'mo' | null, now: Instant = noon) =>
   drawn(board, who, createElement(CurrentTopicPanel), now)
 const words = (...of: Parameters<typeof stage>) => wordsOf(stage(...of))
+const bar: typeof stage = (board, who, now) =>
+  wordsOf(drawn(board, who, createElement(Bar, { of: DiscussionBar }), now))
+const sheet: typeof stage = (board, who, now) =>
+  wordsOf(drawn(board, who, createElement(TopicSheet, { topicId: 'tea' }), now))
 
 /** The Roman vote is over, with these thumbs. */
 function counted(...values: ThumbValue[]): Board {
@@ -40,22 +47,23 @@ describe('the Roman vote on the stage', () => {
     const board = votingOnTea(discussingTea(withTopics(aBoard({ realThumbs: true }))))
     expect(words(board, 'ana', opened)).toContain('Show your thumb')
     expect(stage(board, 'ana', opened)).not.toContain('Thumb up')
-    expect(words(board, 'mo', opened)).toMatch(/More time.*Next topic/)
+    expect(bar(board, 'mo', opened)).toMatch(/More time.*Next topic/)
   })
 
   it('asks someone without a table to choose one', () => {
     const board = act(votingOnTea(), mo, { type: 'set-tables', count: 2 }, opened)
-    expect(words(board, 'ana', opened)).toMatch(/Discussing now at table 1.*Choose your table to vote/)
-    expect(words(board, 'ana', opened)).not.toContain('Raise hand')
+    expect(words(board, 'ana', opened)).toMatch(/Discussing now Tea .* · table 1.*Which table are you at/)
+    expect(words(board, 'mo', opened)).toMatch(/Discussing now Tea .* · table 1.*Choose your table to vote/)
+    expect(bar(board, 'ana', opened)).not.toContain('Raise hand')
   })
 
   it('shows how many have voted, what is missing for a quorum, and when it closes, but no single thumb', () => {
     const board = act(votingOnTea(), ana, { type: 'thumb', value: 'up' }, opened)
     for (const who of ['ana', 'mo', null] as const) {
       const said = words(board, who, opened + seconds(6))
-      expect(said).toContain('Another sip? Vote on another 3 minutes. A tie means we move on.')
-      expect(said).toContain('1 of 3 voted, 1 more needed · closes in 14 seconds')
-      expect(stage(board, who, opened)).not.toContain('class="tally')
+      expect(said).toContain('3 more minutes? 0:14 More time Either Move on')
+      expect(said).toContain('1 of 3 voted, 1 more needed A tie means we move on.')
+      expect(stage(board, who, opened)).toContain('aria-label="Thumb up: more time"')
     }
     expect(stage(board, 'ana', opened)).toMatch(/aria-pressed="true" aria-label="Thumb up: more time"/)
   })
@@ -71,9 +79,9 @@ describe('the Roman vote on the stage', () => {
     const endless = { ...open, settings: { ...open.settings, romanVoteSeconds: 0 } }
     const round = { type: 'time-up', timeboxId: 'box', endsAt: opened, countedIds: ['ana', 'bo', 'mo'] } as const
     const board = act(act(endless, site, round, opened), ana, { type: 'thumb', value: 'up' }, opened)
-    expect(words(board, 'mo', opened)).toContain('▲ 1 more time')
-    expect(stage(board, 'ana', opened)).not.toContain('class="tally')
-    expect(words(board, 'ana', opened)).not.toContain('closes')
+    expect(words(board, 'mo', opened)).toContain('1 More time 0 Either 0 Move on')
+    expect(stage(board, 'ana', opened)).toContain('aria-label="Thumb up: more time"')
+    expect(words(board, 'ana', opened)).not.toMatch(/\d:\d\d/)
   })
 
   it('says after the last rung that no one may be against it', () => {
@@ -89,23 +97,23 @@ describe('the Roman vote on the stage', () => {
   })
 
   it.each([
-    [['up', 'up', 'down'], 'Another 3 minutes', '▲ 2 More time ▬ 0 Either ▼ 1 Move on'],
-    [['up', 'down'], 'Moving on', '▲ 1 More time ▬ 0 Either ▼ 1 Move on'],
+    [['up', 'up', 'down'], 'Another 3 minutes', '2 More time 0 Either 1 Move on'],
+    [['up', 'down'], 'Moving on', '1 More time 0 Either 1 Move on'],
   ] as const)('shows the outcome, and when it takes effect: %s', (values, outcome, counts) => {
     const board = counted(...values)
-    expect(words(board, 'ana', closed + seconds(2))).toContain(outcome)
+    expect(words(board, 'ana', closed + seconds(2))).toContain(`${outcome} 0:03`)
     expect(words(board, 'ana', closed + seconds(2))).toContain(counts)
-    expect(words(board, 'ana', closed + seconds(2))).toContain('in 3 seconds, unless the moderator decides otherwise')
-    expect(stage(board, 'ana', closed)).toContain(`aria-label="Time’s up. ${values.length} of 3 voted."`)
-    const moderator = words(board, 'mo', closed + seconds(2))
-    expect(moderator).toContain('Decide for everyone Add 3 minutes')
-    expect(moderator).toContain('Stop countdown Next speaker Pause Next topic')
+    expect(words(board, 'ana', closed + seconds(2))).toContain('Unless the moderator decides otherwise')
+    expect(words(board, 'ana', closed)).toContain(`${values.length} of 3 voted`)
+    expect(words(board, 'mo', closed + seconds(2))).toContain('Stop countdown')
+    expect(bar(board, 'mo', closed + seconds(2))).toMatch(/Add 3 min .*Next topic$/)
   })
 
   it('leaves the decision to the moderator if too few people voted, or if it was held', () => {
     const few = counted('up')
     expect(words(few, 'ana', closed)).toContain('Not enough votes, so the moderator decides')
-    expect(words(few, 'mo', closed)).toContain('Decide for everyone Add 3 minutes Next speaker Pause Next topic')
+    expect(words(few, 'mo', closed)).toContain('It’s your call.')
+    expect(bar(few, 'mo', closed)).toMatch(/Add 3 min .*Next topic$/)
     const held = act(counted('up', 'up'), mo, { type: 'hold-outcome' }, closed)
     expect(words(held, 'ana', closed)).toContain('The moderator decides')
     expect(words(held, 'ana', closed)).not.toContain('Another 3 minutes')
@@ -118,24 +126,30 @@ it('shows the counts below the next topic only if they ended the last one', () =
   const movedOn = act(counted('down', 'down'), mo, { type: 'finish-topic' }, over)
   expect(words(movedOn, 'ana', over)).toContain('Last thumb vote ▲ 0 more time ▬ 0 either ▼ 2 move on')
   const more = act(counted('up', 'up'), mo, { type: 'continue-topic', id: 'more' }, over)
-  expect(words(more, 'ana', over)).toContain('Last thumb vote')
+  expect(sheet(more, 'ana', over)).toContain('Last thumb vote')
   expect(words(act(more, mo, { type: 'finish-topic' }, over), 'ana', over)).not.toContain('Last thumb vote')
 })
 
 it('asks only people who have joined for notes', () => {
   const notes = (who: 'ana' | null) => wordsOf(drawn(discussingTea(), who, createElement(CurrentTopicNotes)))
   expect(notes('ana')).toContain('Worth remembering?')
-  expect(notes(null)).toBe('Notes 5:00 No notes yet.')
+  expect(notes(null)).toBe('Notes Anyone on the web can read these No notes yet.')
 })
 
-it('shows the thumbs beside the hand, at the bottom of a phone, while the vote is open', () => {
-  const foot = (board: Board, now: Instant) =>
-    drawn(board, 'ana', board.current && createElement(DiscussionActionBar, { current: board.current }), now)
+function BarWithoutCup(): ReactNode {
+  useBoardLive().store.setCupInSight(false)
+  return createElement(DiscussionBar)
+}
+
+it('shows the thumbs in the bar while the vote is open and out of sight', () => {
+  expect(bar(votingOnTea(), 'ana', opened)).toBe('Add a note Raise hand')
+
+  const foot = (board: Board, now: Instant) => drawn(board, 'ana', createElement(BarWithoutCup), now)
   const thumb = 'aria-label="Thumb up: more time"'
   expect(foot(discussingTea(), noon)).not.toContain(thumb)
   expect(foot(votingOnTea(), opened)).toContain(thumb)
   expect(foot(counted('up', 'up'), closed)).not.toContain(thumb)
-  expect(wordsOf(foot(counted('up', 'up'), closed))).toMatch(/^Another 3 minutes .*Raise hand Add a note Send note$/)
+  expect(wordsOf(foot(counted('up', 'up'), closed))).toMatch(/^Another 3 minutes .*Add a note Raise hand$/)
 })
 
 it.each([
@@ -150,27 +164,31 @@ it.each([
 })
 
 describe("the moderator's controls", () => {
-  it('have a minute less beside a minute more, the vote, and a place for the rest', () => {
-    const said = words(discussingTea(), 'mo', noon + seconds(60))
-    expect(said).toContain('Next speaker Pause Next topic −1 min +1 min Start thumb vote Park')
-    expect(words(discussingTea(), 'bo')).not.toContain('Park')
+  it('are in the bar, and Park is in the topic’s sheet', () => {
+    expect(bar(discussingTea(), 'mo', noon + seconds(60))).toBe('Raise hand Pause +1 min Timer Next speaker Next topic')
+    expect(sheet(discussingTea(), 'mo')).toContain('Finish topic Park')
+    expect(sheet(discussingTea(), 'bo')).not.toMatch(/Finish|Park/)
+  })
+
+  it('end with Close the board once the event is over, and still offer the next topic', () => {
+    expect(bar(discussingTea(), 'mo', noon + minutes(60))).toMatch(/Next topic Close the board$/)
   })
 
   it('offer Undo for half a minute after an act', () => {
     const board = discussingTea()
-    expect(words(board, 'mo', noon + seconds(29))).toContain('You started “Tea” Undo')
-    expect(words(board, 'mo', noon + seconds(30))).not.toContain('Undo')
-    expect(words(board, 'ana', noon)).not.toContain('Undo')
+    expect(bar(board, 'mo', noon + seconds(29))).toContain('You started “Tea” Undo')
+    expect(bar(board, 'mo', noon + seconds(30))).not.toContain('Undo')
+    expect(bar(board, 'ana', noon)).not.toContain('Undo')
     const done = act(board, mo, { type: 'finish-topic' }, noon + minutes(1))
-    expect(words(done, 'mo', noon + minutes(1))).toContain('You finished the topic Undo')
-    expect(words(act(withTopics(), mo, { type: 'set-phase', phase: 'discussing' }), 'mo')).toContain('Undo')
+    expect(bar(done, 'mo', noon + minutes(1))).toContain('You finished the topic Undo')
+    expect(bar(act(withTopics(), mo, { type: 'set-phase', phase: 'discussing' }), 'mo')).toContain('Undo')
   })
 
   it('show from the second timebox on how long the topic has taken, without pauses', () => {
     const again = act(votingOnTea(), mo, { type: 'continue-topic', id: 'more' }, opened)
-    expect(words(again, 'ana', opened + minutes(1))).toContain('3-minute extension · 6:00 so far')
+    expect(sheet(again, 'ana', opened + minutes(1))).toContain('3-minute extension · 6:00 so far')
     const paused = act(again, mo, { type: 'pause-timebox' }, opened + minutes(2))
-    expect(words(paused, 'ana', opened + minutes(9))).toContain('· 7:00 so far')
+    expect(sheet(paused, 'ana', opened + minutes(9))).toContain('· 7:00 so far')
   })
 })
 
@@ -181,8 +199,9 @@ it('show in full what was merged into the current topic, but do not separate it 
     type: 'start-topic',
     topicId: 'tea',
   })
-  expect(words(discussing, 'bo')).toContain('Includes Cups How large may one be?')
-  expect(stage(discussing, 'mo')).not.toContain('Unmerge Cups')
+  expect(words(discussing, 'bo')).toContain('Includes Cups')
+  expect(sheet(discussing, 'bo')).toContain('Includes Cups How large may one be?')
+  expect(sheet(discussing, 'mo')).not.toContain('Unmerge Cups')
 })
 
 it('say that a topic was carried over', () => {
@@ -191,6 +210,6 @@ it('say that a topic was carried over', () => {
   if (!tea) throw new Error('No tea.')
   const carried = { boardId: 'earlier', topicId: 'first', own: true }
   const topics = new Map(board.topics).set('tea', { ...tea, carried })
-  expect(words({ ...board, topics }, 'bo')).toContain('Carried over from an earlier event')
-  expect(words(board, 'bo')).not.toContain('carried over')
+  expect(sheet({ ...board, topics }, 'bo')).toContain('Carried over from an earlier event')
+  expect(sheet(board, 'bo')).not.toContain('Carried over')
 })

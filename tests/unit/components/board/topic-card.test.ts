@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import type { Board, Settings } from '#lib/board/model/state'
+import { offeredLanguages } from '#lib/language'
+import { inLanguage } from '#lib/translation/catalogs'
 import { aBoard, act, by, discussingTea, minutes, noon, seconds, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
 const card = (who: string | null, board: Board, topicId = 'tea') => shownTo(who, board, TopicCard, { topicId })
 const words = (who: string | null, board: Board, topicId = 'tea') => wordsOf(card(who, board, topicId))
+const sheet = (who: string | null, board: Board, topicId = 'tea') => shownTo(who, board, TopicSheet, { topicId })
 const topics = (changes: Partial<Settings> = {}) => withTopics(aBoard(changes))
 const vote = (board: Board, who: string, topicId = 'tea') => act(board, by(who), { type: 'vote', topicId })
 
@@ -13,7 +17,7 @@ it('offers to vote once, then to take the vote back', () => {
   const board = topics()
   expect(card('ana', board)).toContain('aria-label="Vote for Tea"')
   const voted = card('ana', vote(board, 'ana'))
-  expect(voted).toContain('aria-label="Take back your vote for Tea"')
+  expect(voted).toContain('aria-label="Voted. Take back your vote for Tea"')
   expect(voted).toContain('aria-label="1 vote, 1 is yours"')
   expect(voted).not.toContain('Vote for Tea')
 })
@@ -32,16 +36,14 @@ it("offers to add and take back votes if a topic may get several, and counts one
 it("only shows one's own votes while votes are hidden", () => {
   const voting = act(topics({ stacking: true }), by('mo'), { type: 'set-phase', phase: 'voting' })
   const two = vote(vote(vote(voting, 'ana'), 'ana'), 'bo')
-  expect(card('ana', two)).toContain('aria-label="Your 2 votes"')
-  expect(card('mo', two)).not.toContain('class="dots')
+  expect(words('ana', two)).toBe('Tea By you 2')
+  expect(card('ana', two)).toContain('one of your 2 votes')
+  for (const who of ['ana', 'mo']) expect(card(who, two) + sheet(who, two)).not.toContain('vote-count')
 })
 
 it('gives screen readers the number of votes in words, once', () => {
-  const none = act(topics(), by('bo'), { type: 'propose', id: 'quiet', title: 'Quiet', details: '', anonymous: true })
-  expect(card('mo', none, 'quiet')).toContain('<span role="img" aria-label="0 votes" class="vote-count">0</span>')
-  expect(card('bo', vote(topics(), 'bo'))).toMatch(
-    /aria-label="1 vote, 1 is yours".*aria-hidden="true" class="vote-count">1</,
-  )
+  expect(card('bo', topics())).not.toContain('vote-count')
+  expect(card('bo', vote(topics(), 'bo'))).toMatch(/<span role="img" aria-label="1 vote, 1 is yours"[^>]*>1</)
 })
 
 it('explains calmly that people cannot vote for their own topic', () => {
@@ -51,16 +53,16 @@ it('explains calmly that people cannot vote for their own topic', () => {
   expect(card('bo', board)).not.toContain('aria-disabled')
 })
 
-it('names voters if the board does: four at a glance, the rest expandable; the public view has none', () => {
+it('names voters if the board does, except in the public view', () => {
   const named = topics({ votesNamed: true })
   const two = vote(vote(named, 'ana'), 'bo')
-  expect(words('mo', two)).toContain('Votes from Ana, Bo')
-  expect(words(null, two)).not.toContain('Ana')
+  expect(wordsOf(sheet('mo', two))).toContain('Votes from Ana, Bo')
+  expect(sheet(null, two)).not.toContain('Ana')
   const more = ['c', 'd', 'e'].reduce((board, name) => {
     const joined = act(board, { system: true }, { type: 'join', participantId: name, personId: `p-${name}`, name })
     return vote(joined, name)
   }, two)
-  expect(words('bo', more)).toContain('Votes from Ana, Bo, c, d and 1 more Ana, Bo, c, d, e')
+  expect(wordsOf(sheet('bo', more))).toContain('Votes from Ana, Bo, c, d, e')
 })
 
 it('still shows earlier votes after a reset, and marks paper votes', () => {
@@ -84,49 +86,60 @@ it('shows no earlier votes during the discussion', () => {
 it('puts moderator actions into one menu, named after the topic', () => {
   const board = act(topics(), by('mo'), { type: 'propose', id: 'mine', title: 'Mine', details: '' })
   const names = [...card('mo', board, 'mine').matchAll(/<button[^>]*aria-label="([^"]*)"/g)].map(([, name]) => name)
-  expect(names).toEqual(['Move Mine: arrow keys, or drag', 'More for Mine', 'Vote for Mine'])
-  expect(card('ana', board)).not.toContain('More for')
+  expect(names).toEqual(['More for Mine', 'Vote for Mine'])
+  expect(wordsOf(sheet('mo', board))).toBe('Tea Ana Vote Move to top Move up Move down Merge… Park Hide Remove…')
+  expect(wordsOf(sheet('bo', board))).toBe('Tea Ana Vote')
 })
 
-it('shows the beginning of long details, without its Markdown', () => {
+it('shows details without their Markdown', () => {
   const details = `## Why\n\n- **Because** of [clocks](https://example.org/)\n${'and so on '.repeat(20)}`
   const board = act(topics(), by('bo'), { type: 'propose', id: 'long', title: 'Long', details })
-  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+… More Show less /)
-  expect(words('ana', board)).not.toContain('Show less')
+  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+ Bo /)
 })
 
 it('reveals the author of an anonymous topic only to themselves', () => {
   const board = act(topics(), by('bo'), { type: 'propose', id: 'quiet', title: 'Quiet', details: '', anonymous: true })
-  expect(words('mo', board, 'quiet')).toMatch(/^Quiet 0 Anonymous /)
+  expect(words('mo', board, 'quiet')).toMatch(/^Quiet Anonymous /)
+  expect(wordsOf(sheet('mo', board, 'quiet'))).not.toContain('Bo')
   expect(words('bo', board, 'quiet')).toContain('By you, anonymously')
 })
 
 it('lets authors edit and withdraw a topic while it is open or parked, but not after its discussion began', () => {
   const parked = act(topics(), by('mo'), { type: 'park-topic', topicId: 'tea' })
-  for (const label of ['Edit Tea', 'Withdraw Tea']) expect(card('ana', parked)).toContain(`aria-label="${label}"`)
-  expect(card('bo', parked)).not.toContain('Withdraw Tea')
+  for (const label of ['Edit Tea', 'Withdraw Tea']) expect(sheet('ana', parked)).toContain(`aria-label="${label}"`)
+  expect(sheet('bo', parked)).not.toContain('Withdraw Tea')
   const taken = act(act(topics(), by('mo'), { type: 'set-phase', phase: 'discussing' }), by('mo'), {
     ...{ type: 'start-topic', topicId: 'tea' },
   })
-  expect(card('ana', taken)).not.toContain('Withdraw Tea')
+  expect(sheet('ana', taken)).not.toContain('Withdraw Tea')
 })
 
 it('shows how long a discussed topic took and how often it was extended', () => {
   const [fifth, eighth] = [noon + minutes(5), noon + minutes(8)]
   const more = { type: 'continue-topic' } as const
   const finish = { type: 'finish-topic' } as const
-  const facts = (board: Board) => words('bo', board).replace(/^Tea \d /, '')
+  const facts = (board: Board) => words('bo', board).replace(/^Tea /, '')
   const first = discussingTea()
-  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^4:06 · by Ana /)
+  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^Ana · 4:06$/)
   const once = act(first, by('mo'), more, fifth)
-  expect(facts(once)).toMatch(/^By Ana /)
-  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^5:09 · extended once · by Ana/)
+  expect(facts(once)).toMatch(/^Ana$/)
+  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^Ana · 5:09 · extended once$/)
   const twice = act(once, by('mo'), more, eighth)
   const done = act(twice, by('mo'), finish, eighth + seconds(66))
-  expect(words('ana', done)).toContain('9:06 · extended twice · by you ')
-  for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('9:06 · extended twice · by Ana ')
+  expect(words('ana', done)).toContain('By you · 9:06 · extended twice')
+  for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('Ana · 9:06 · extended twice')
   expect(words(null, done)).toMatch(/ 9:06 · extended twice$/)
-  expect(card('bo', done)).toContain('extended\u00a0twice')
   const thrice = act(twice, by('mo'), more, noon + minutes(11))
-  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^12:00 · extended 3 times · by Ana/)
+  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana · 12:00 · extended 3 times$/)
+})
+
+it.each(offeredLanguages)('never labels the vote button like Withdraw in %s', (language) => {
+  for (const board of [topics(), vote(topics(), 'ana')]) {
+    const html = inLanguage(language, () => sheet('ana', board))
+    const buttons = [...html.matchAll(/<button[^>]*aria-label="([^"]*)"[^>]*>(.*?)<\/button>/g)]
+    // The vote button, Edit and Withdraw.
+    expect(buttons).toHaveLength(3)
+    expect(new Set(buttons.map(([, name]) => name)).size).toBe(3)
+    expect(new Set(buttons.map(([, , text = '']) => wordsOf(text).replace(/ ?…/, ''))).size).toBe(3)
+  }
 })

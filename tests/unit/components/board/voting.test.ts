@@ -76,3 +76,13 @@ it('sends nothing if the last vote was refused, or taken back before it was save
   await last
   expect(sent()).toEqual(['vote', 'vote', 'unvote'])
 })
+
+it('announces a saved vote, and one that was taken back, with the votes left', async () => {
+  const { live } = hands(voting, [false])
+  await castVote(live, 'tea')
+  expect(live.store.get().news.text).toBe('')
+  await castVote(live, 'tea')
+  expect(live.store.get().news).toMatchObject({ kind: 'own', text: 'Voted. 1 vote left.' })
+  takeVoteBack(live, 'tea')
+  await expect.poll(() => live.store.get().news.text).toBe('Vote taken back. 2 votes left.')
+})

@@ -1,0 +1,21 @@
+import { type ComponentProps, createElement, type ReactNode } from 'react'
+import { type BoardEvent, BoardEventProvider } from '#components/board/parts/event-context.tsx'
+
+/** An hour that starts at `noon`. */
+export const event: BoardEvent = {
+  id: 'event',
+  slug: 'may',
+  title: 'May',
+  timeZone: 'UTC',
+  hasTime: true,
+  hasNotes: false,
+  startsAt: '2026-11-12T12:00:00Z',
+  endsAt: '2026-11-12T13:00:00Z',
+  joinAddress: 'https://meet.example.org/b/7XK2QD',
+  logoUrl: null,
+}
+
+export function atEvent(part: ReactNode, changes: Partial<BoardEvent> = {}): ReactNode {
+  const props = { event: { ...event, ...changes } } as ComponentProps<typeof BoardEventProvider>
+  return createElement(BoardEventProvider, props, part)
+}
