@@ -36,5 +36,5 @@ export function PersonStatus({ id, fresh = true }: { id: Id; fresh?: boolean }):
   const mine = useBoard(({ me }) => me?.id === id)
   const away = useBoard(({ here }) => fresh && here?.includes(id) === false)
   if (mine) return <Badge>{t('You')}</Badge>
-  return away ? <span className="person-away fact text-muted">{t('Away')}</span> : null
+  return away ? <span className="person-away badge">{t('Away')}</span> : null
 }

@@ -111,9 +111,8 @@ export function ThumbButtons({ round, titleId }: { round: RoundView; titleId: st
           aria-disabled={open ? undefined : true}
           onClick={() => vote(value)}
         >
-          <span aria-hidden="true">
+          <span aria-hidden="true" data-count={tally?.[value]}>
             <Icon of={value === 'down' ? ThumbsDown : ThumbsUp} size={32} />
-            {tally?.[value]}
           </span>
           {word}
         </button>

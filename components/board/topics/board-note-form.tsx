@@ -1,7 +1,7 @@
 'use client'
 
 import { Pencil, TriangleAlert } from 'lucide'
-import { type FormEvent, type ReactNode, useCallback, useId, useRef, useState } from 'react'
+import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
@@ -49,6 +49,9 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
   }, [])
   const draftName = noteDraftName(isMain ? boardId : topicId)
   const storeDraft = useNoteDraft(line ? null : draftName, restoreIfEmpty)
+
+  // Text may have been typed before the scripts started.
+  useEffect(() => setDraft((known) => ({ ...known, text: input.current?.value ?? '' })), [])
 
   // A note stays with the topic on which it was begun.
   const target = useBoard(({ index }) => index.topics.get(draft.topicId ?? '') ?? index.topics.get(topicId))
@@ -138,7 +141,10 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
           </SendButton>
           {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
         </>
-      ) : null}
+      ) : (
+        // Disabled until the scripts have started, so that Enter can't reload the page.
+        <SendButton hidden busy={false} />
+      )}
       {error ? null : <NoteVisibilityHint id={hintId} hidden={!isInUse} />}
     </form>
   )

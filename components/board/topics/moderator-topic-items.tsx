@@ -10,10 +10,10 @@ import { t, tIn } from '#lib/translation/t'
 import { moveTopic } from './move-topic.ts'
 import { type Move, openTopicIds } from './reorder-topics.ts'
 
-const moves = perLanguage((): { move: Move; icon: IconNode; words: string; name: (title: string) => string }[] => [
-  { move: 'top', icon: ArrowUpToLine, words: t('Move to top'), name: (title) => t('Move {title} to top', { title }) },
-  { move: 'up', icon: ArrowUp, words: t('Move up'), name: (title) => t('Move {title} up', { title }) },
-  { move: 'down', icon: ArrowDown, words: t('Move down'), name: (title) => t('Move {title} down', { title }) },
+const moves = perLanguage((): { move: Move; icon: IconNode; words: string }[] => [
+  { move: 'top', icon: ArrowUpToLine, words: t('Move to top') },
+  { move: 'up', icon: ArrowUp, words: t('Move up') },
+  { move: 'down', icon: ArrowDown, words: t('Move down') },
 ])
 
 /** What a moderator can do with a topic on an open board, besides hiding and removing it. */
@@ -52,8 +52,8 @@ function MoveAndMergeItems({ topic: { id: topicId, title } }: { topic: TopicView
   const live = useBoardLive()
   return (
     <>
-      {moves().map(({ move, icon, words, name }) => (
-        <MenuItem key={words} icon={icon} aria-label={name(title)} onPress={() => moveTopic(live, topicId, move)}>
+      {moves().map(({ move, icon, words }) => (
+        <MenuItem key={words} icon={icon} onPress={() => moveTopic(live, topicId, move)}>
           {words}
         </MenuItem>
       ))}
