@@ -1,7 +1,8 @@
 import { Agent } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from 'pg'
-import { invitationToken } from '#lib/events/invitations/mail'
+import { makeToken } from '#lib/auth/token'
+import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
 import { paths } from '#lib/paths'
 import { type Answer, cookieHeader, exchange, textOf } from '#tests/bench/client'
 import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
@@ -17,7 +18,7 @@ const formType = { 'content-type': 'application/x-www-form-urlencoded' }
 export async function timeInvited(site: Site, people: number, atOnce: number): Promise<Figures> {
   // Signs the links as the site does.
   setTestEnv({ secret: site.identity.secret })
-  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, people))
+  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, site, people))
   const agent = new Agent({ keepAlive: true, maxSockets: atOnce })
   const left = guests.values()
   const client = async () => {
@@ -36,7 +37,7 @@ export const arrivalsPerSecond = 5
 export async function timeArrivals(site: Site, seconds: number): Promise<Figures> {
   setTestEnv({ secret: site.identity.secret })
   const people = seconds * arrivalsPerSecond
-  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, people))
+  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, site, people))
   const delays: number[] = []
   const arrive = async (guest: Guest, index: number) => {
     await wait((index * 1_000) / arrivalsPerSecond)
@@ -74,7 +75,7 @@ function checkSeatsAndMail(site: Site, eventId: string, people: number): Promise
 
 type Guest = { email: string; token: string }
 
-async function invite(client: Client, people: number): Promise<{ eventId: string; guests: Guest[] }> {
+async function invite(client: Client, site: Site, people: number): Promise<{ eventId: string; guests: Guest[] }> {
   const [id = ''] = await addMeetingsAhead(client, 1)
   const { rows } = await client.query<{ id: string; email: string }>(
     `INSERT INTO "Subscription" ("id", "email", "name", "source", "askedAt", "confirmedAt")
@@ -83,8 +84,13 @@ async function invite(client: Client, people: number): Promise<{ eventId: string
        RETURNING "id", "email"`,
     [people],
   )
-  const event = { id, endsAt: new Date(Date.now() + 3_600_000) }
-  return { eventId: id, guests: rows.map((row) => ({ email: row.email, token: invitationToken(event, row) })) }
+  return { eventId: id, guests: rows.map((row) => ({ email: row.email, token: tokenOf(id, row, site) })) }
+}
+
+/** Releases up to 0.5.0 refuse a link that is signed to give its seat. */
+function tokenOf(eventId: string, { id, email }: { id: string; email: string }, site: Site): string {
+  const scope = { ...invitationTokenScopeOf(eventId, email), givesSeat: !site.isRelease }
+  return `${eventId}.${makeToken(id, new Date(Date.now() + 3_600_000), scope)}`
 }
 
 /** What a browser does: opens the link, posts the form, and follows the redirect. */

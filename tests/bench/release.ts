@@ -7,7 +7,7 @@ export async function openRelease(bench: Bench): Promise<Site | null> {
   const clone = await releaseClone()
   if (!clone) return null
   bench.say(`starting release ${release.name} in ${clone}; the first time, that installs and builds it`)
-  return openSite(bench, undefined, { clone })
+  return { ...(await openSite(bench, undefined, { clone })), isRelease: true }
 }
 
 /** The note that says how the release was measured, or why not. */

@@ -16,6 +16,8 @@ export type Site = {
   url: string
   port: number
   databaseUrl: string
+  /** Whether it runs the earlier release instead of our code. */
+  isRelease?: true
   /** The prefix of its cookies and the key that signs them. */
   identity: { instance: string; secret: string }
   /** CPU seconds of its process since the start, without the database. */
