@@ -148,10 +148,10 @@ function waitAlertsOf(state: BoardState, now: Instant): DueAlert[] {
 }
 
 /** What goes before the tab's title, such as “Your turn · 3:12”. Empty if there is nothing to say. */
-export function tabStatusTextOf(state: BoardState, prompt: Prompt | null, now: Instant): string {
+export function tabStatusTextOf(state: BoardState, prompt: Prompt | null, now: Instant, isHidden: boolean): string {
   const timer = timerOf(state, now)
   const hands = mayRunDiscussion(state) ? state.view.counts.hands : 0
-  const time = timer && (timer.endsAt === null ? t('Paused') : formatMinutesSeconds(timer.seconds * 1000))
+  const time = timer && (timer.endsAt === null ? t('Paused') : titleTimeOf(timer.seconds, isHidden))
   const isOver = timer?.seconds === 0
   return [
     prompt && promptTexts()[prompt],
@@ -160,6 +160,11 @@ export function tabStatusTextOf(state: BoardState, prompt: Prompt | null, now: I
   ]
     .filter(Boolean)
     .join(' · ')
+}
+
+/** A new title each second costs the browser more than the cup does, so a tab in sight shows whole minutes. */
+function titleTimeOf(seconds: number, isHidden: boolean): string {
+  return isHidden ? formatMinutesSeconds(seconds * 1000) : t('{minutes} min', { minutes: Math.ceil(seconds / 60) })
 }
 
 /** The current topic's title. Empty if it is hidden: a moderator could read it, but may be sharing their screen. */

@@ -16,7 +16,11 @@ export function MeetingAlerts(): ReactNode {
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const screenOn = useAlertEnabled('screen')
   // A hidden tab also alerts for what is already due: the start of voting may be what made it load this code.
-  useEffect(() => watchBoardForAlerts(live, { alert: playAlerts, show: createTabStatus() }, isTabHidden()), [live])
+  useEffect(
+    () =>
+      watchBoardForAlerts(live, { alert: playAlerts, show: createTabStatus(), isHidden: isTabHidden }, isTabHidden()),
+    [live],
+  )
   useEffect(() => onUserGesture(unlockAudio), [])
   useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
   return null

@@ -6,7 +6,11 @@ import { dueAlertsOf, endedAlertKeysOf, promptOf, shareableTitleOf, tabStatusTex
 import { isOwnChange } from './own-change.ts'
 import { faviconOf } from './tab-status.ts'
 
-type Outputs = { alert(moment: AlertMoment, about: string): void; show(text: string, favicon: string | null): void }
+type Tab = {
+  alert(moment: AlertMoment, about: string): void
+  show(text: string, favicon: string | null): void
+  isHidden(): boolean
+}
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8
@@ -28,7 +32,7 @@ const silentAfterOwnPress: ReadonlySet<AlertMoment> = new Set([
  */
 export function watchBoardForAlerts(
   { store, clock }: Pick<BoardLive, 'store' | 'clock'>,
-  { alert, show }: Outputs,
+  { alert, show, isHidden }: Tab,
   alertsAtOnce: boolean,
 ): () => void {
   const openedAt = clock.now()
@@ -65,7 +69,7 @@ export function watchBoardForAlerts(
     }
 
     const { seconds = null, endsAt = null } = timerOf(state, now) ?? {}
-    show(tabStatusTextOf(state, prompt, now), faviconOf(prompt, seconds))
+    show(tabStatusTextOf(state, prompt, now, isHidden()), faviconOf(prompt, seconds))
     if (seconds && endsAt !== null) timer = setTimeout(check, ((endsAt - now) % 1000) + tickDelayMs)
   }
 

@@ -21,7 +21,7 @@ import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { t } from '#lib/translation/t'
 import { TableList } from './table-list.tsx'
 
-/** The viewer's table, in the header. For moderators it turns amber when a table needs a decision. */
+/** The viewer's table, in the header. It is amber until they have chosen, and for moderators while a table needs a decision. */
 export function TablePill(): ReactNode {
   const table = useBoard((state) => state.table)
   const label = useBoard(({ view }) => (table === null ? t('No table yet') : tableLabelOf(view, table)))
@@ -29,6 +29,7 @@ export function TablePill(): ReactNode {
     (state) => (isModerator(state) && state.view.tables?.filter(needsManualThumbDecision).length) || 0,
   )
   const openDialog = useDialog()
+  const mustChoose = useBoard(mustChooseTable)
   useJoinTableFromQrCode()
   useRestoreTableControls()
 
@@ -36,7 +37,7 @@ export function TablePill(): ReactNode {
   return (
     <button
       type="button"
-      className={cx('pill table-pill needs-script', waiting > 0 && 'waits')}
+      className={cx('pill table-pill needs-script', (waiting > 0 || mustChoose) && 'waits')}
       aria-label={waiting > 0 ? `${label}, ${decisions}` : label}
       onClick={() => openDialog({ kind: 'choose-table' })}
     >

@@ -74,6 +74,11 @@ export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props
     close?.()
   }
 
+  function startOver(): void {
+    fields.title.current?.focus()
+    discard()
+  }
+
   function handleInput(): void {
     saveTyped()
     store.clearRefusal(place)
@@ -129,7 +134,7 @@ export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props
       {topicId ? null : (
         // Safari doesn't focus a pressed button. Without `tabIndex`, the focus would leave the form, which hides this.
         <div className="topic-suggestions" tabIndex={-1}>
-          <SimilarToTyped typed={draft.title} onVoted={discard} onLeave={close} />
+          <SimilarToTyped typed={draft.title} onVoted={startOver} onLeave={close} />
           {offersPopular && draft.title.trim() === '' ? (
             <PopularTopicSuggestions onPropose={(title) => void send({ ...read(), title })} />
           ) : null}
