@@ -10,7 +10,7 @@ import { isModerator } from '#components/board/live/people.ts'
 import { nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { type DialogKind, useDialog } from '#components/board/parts/dialog-context.ts'
+import { type DialogRequest, useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { useEventEnd } from '#components/board/stage/use-event-end.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
@@ -18,7 +18,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 import { usePressGuard } from './use-just-changed.ts'
 
-type Step = { label: string; action: BoardAction } | { label: string; dialog: DialogKind }
+type Step = { label: string; action: BoardAction } | { label: string; dialog: DialogRequest }
 
 const closeStep = (): Step => ({ label: t('Close the board'), dialog: { kind: 'close' } })
 

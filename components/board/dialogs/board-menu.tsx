@@ -45,11 +45,11 @@ export function BoardMenu(): ReactNode {
       {isOpen && moderator ? <ModeratorToolItems /> : null}
       <div className="menu-items">
         {hasLog ? (
-          <DialogItem icon={History} dialog={{ kind: 'acts' }}>
+          <DialogItem icon={History} dialog={{ kind: 'log' }}>
             {t('Moderator log')}
           </DialogItem>
         ) : null}
-        <DialogItem icon={Keyboard} className="not-on-phones" dialog={{ kind: 'keys' }}>
+        <DialogItem icon={Keyboard} className="not-on-phones" dialog={{ kind: 'shortcuts' }}>
           {t('Shortcuts')}
         </DialogItem>
         <PracticeItems />
@@ -74,14 +74,14 @@ function MeetingItems(): ReactNode {
           {popOut.isOpen ? t('Close pop-out') : t('Pop out')}
         </MenuItem>
       ) : null}
-      <DialogItem icon={Bell} dialog={{ kind: 'signals' }}>
+      <DialogItem icon={Bell} dialog={{ kind: 'alerts' }}>
         {t('Sounds and alerts')}
       </DialogItem>
     </div>
   )
 }
 
-export function ModeratorToolItems(): ReactNode {
+function ModeratorToolItems(): ReactNode {
   const isChoosing = useBoard(({ view }) => !votingHasEnded(view.phase))
   const clockId = useBoard(({ view }) => view.clock?.id)
   const voting = useBoard(({ view }) => view.voting)
@@ -105,7 +105,7 @@ export function ModeratorToolItems(): ReactNode {
         </DialogItem>
       ) : null}
       {hasVotes ? (
-        <DialogItem icon={RotateCcw} dialog={{ kind: 'fresh' }}>
+        <DialogItem icon={RotateCcw} dialog={{ kind: 'reset-votes' }}>
           {t('Reset votes…')}
         </DialogItem>
       ) : null}

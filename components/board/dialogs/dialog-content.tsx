@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
 import { EditTakeawayForm, TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { ShortcutList } from '#components/board/shortcuts/shortcut-list.tsx'
 import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
 import { ChooseTableSheet } from '#components/board/tables/choose-table.tsx'
@@ -36,9 +36,9 @@ const titles = perLanguage(() => ({
   people: t('People on this board'),
   name: t('Change your name'),
   missed: t('While you were away'),
-  signals: t('Sounds and alerts'),
-  keys: t('Keyboard shortcuts'),
-  acts: t('Moderator log'),
+  alerts: t('Sounds and alerts'),
+  shortcuts: t('Keyboard shortcuts'),
+  log: t('Moderator log'),
 
   propose: t('Propose a topic'),
   edit: t('Edit your topic'),
@@ -54,12 +54,12 @@ const titles = perLanguage(() => ({
   settings: t('Board settings'),
   'phase-timer': t('Set a timer'),
   paper: t('Paper votes'),
-  fresh: t('Reset all votes?'),
+  'reset-votes': t('Reset all votes?'),
   'carry-over': t('Carry over to the next event'),
   close: t('Close this board?'),
 }))
 
-export function dialogTitleOf(dialog: DialogKind, state: BoardState): string {
+export function dialogTitleOf(dialog: DialogRequest, state: BoardState): string {
   if (dialog.kind === 'confirm') return dialog.title
   if (dialog.kind === 'topic') return topicSheetTitleOf(state, dialog.topicId)
   if (dialog.kind === 'join') return state.joinFor?.type === 'vote' ? t('Join to vote') : t('Join to take part')
@@ -67,7 +67,7 @@ export function dialogTitleOf(dialog: DialogKind, state: BoardState): string {
   return titles()[dialog.kind]
 }
 
-export function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => void }): ReactNode {
+export function DialogContent({ dialog, close }: { dialog: DialogRequest; close: () => void }): ReactNode {
   switch (dialog.kind) {
     case 'menu':
       return <BoardMenu />
@@ -81,11 +81,11 @@ export function DialogContent({ dialog, close }: { dialog: DialogKind; close: ()
       return <GuestNameForm close={close} />
     case 'missed':
       return <MissedChanges />
-    case 'signals':
+    case 'alerts':
       return <TimerAlertSettingsForm />
-    case 'keys':
+    case 'shortcuts':
       return <ShortcutList />
-    case 'acts':
+    case 'log':
       return <ModeratorLog />
 
     case 'propose':
@@ -122,7 +122,7 @@ export function DialogContent({ dialog, close }: { dialog: DialogKind; close: ()
       return <PhaseTimerForm close={close} />
     case 'paper':
       return <PaperVotesForm close={close} />
-    case 'fresh':
+    case 'reset-votes':
       return <ResetVotesForm close={close} />
     case 'carry-over':
       return <CarryOverList />

@@ -4,7 +4,7 @@ import { X } from 'lucide'
 import { type MouseEvent, type ReactNode, type Ref, useId, useLayoutEffect, useRef } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
-import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { CloseMenuContext } from '#components/board/parts/menu-items.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
@@ -12,7 +12,7 @@ import { t } from '#lib/translation/t'
 import { DialogContent, dialogTitleOf } from './dialog-content.tsx'
 
 /** Dialogs that are for typing. They start in their field, and stay at the top, clear of a phone's keyboard. */
-const dialogsWithField: readonly DialogKind['kind'][] = [
+const dialogsWithField: readonly DialogRequest['kind'][] = [
   'propose',
   'edit',
   'join',
@@ -24,7 +24,7 @@ const dialogsWithField: readonly DialogKind['kind'][] = [
   'settings',
 ]
 
-type Props = { dialog: DialogKind; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }
+type Props = { dialog: DialogRequest; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }
 
 /** The board's modal dialog. It makes the page inert, so screen reader announcements go into `liveRegionRef`. */
 export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNode {

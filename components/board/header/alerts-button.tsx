@@ -22,7 +22,7 @@ export function AlertsButton(): ReactNode {
   const openDialog = useDialog()
 
   async function press(): Promise<void> {
-    if (isOn) return openDialog({ kind: 'signals' })
+    if (isOn) return openDialog({ kind: 'alerts' })
 
     const result = await turnOnAlerts()
     const message = alertsResultTexts()[result]

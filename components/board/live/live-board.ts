@@ -353,7 +353,7 @@ export function createBoardLive(
       server.join({ id: newId(), name, keepName: true, ...(store.get().viewer.member && { member: true as const }) }),
     join,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
-    cancelJoin: (): void => endJoinRequest(store.get().me !== null),
+    endJoinPrompt: (): void => endJoinRequest(store.get().me !== null),
     /** Makes this browser's guest and its seat one participant. */
     mergeIntoSeat: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
     /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */

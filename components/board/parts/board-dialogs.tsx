@@ -5,7 +5,7 @@ import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
-import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dialog-context.ts'
+import { type DialogRequest, LiveRegionHostContext, OpenDialogContext } from './dialog-context.ts'
 import { openFailedRefusal } from './lazy-module-hook.ts'
 
 const loadDialogs = () => import('#components/board/dialogs/dialog.tsx')
@@ -15,9 +15,9 @@ const loadDialogs = () => import('#components/board/dialogs/dialog.tsx')
  * join: that opens on top, so that a form below keeps its text.
  */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
-  const { run, wouldAccept, cancelJoin } = useBoardLive()
+  const { run, wouldAccept, endJoinPrompt } = useBoardLive()
   const main = useDialogSlot()
-  const joining = useDialogSlot(cancelJoin)
+  const joining = useDialogSlot(endJoinPrompt)
   usePreloadedDialogs()
 
   const waitsForJoin = useBoard((state) => state.joinFor !== null)
@@ -26,7 +26,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   }, [waitsForJoin, joining.open])
 
   const open = useCallback(
-    (dialog: DialogKind) => {
+    (dialog: DialogRequest) => {
       const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.command : undefined
       // If the command would be refused, run it at once to show the reason, instead of asking for confirmation.
       if (asked && !wouldAccept(asked)) void run(asked, boardPlace)
@@ -47,13 +47,13 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
 /** Shows one dialog at a time, and returns the focus afterward. `onGone` must be stable. */
 function useDialogSlot(onGone?: () => void) {
   const { store } = useBoardLive()
-  const [shown, show] = useState<{ dialog: DialogKind; key: number; Dialog: typeof BoardDialog } | null>(null)
+  const [shown, show] = useState<{ dialog: DialogRequest; key: number; Dialog: typeof BoardDialog } | null>(null)
   const [liveRegionHost, setLiveRegionHost] = useState<Element | null>(null)
   const opener = useRef<Element | null>(null)
   const latestKey = useRef(0)
 
   const open = useCallback(
-    (dialog: DialogKind) => {
+    (dialog: DialogRequest) => {
       // If a dialog opens another one, keep the element that opened the first, so that the focus returns to it.
       const from = document.activeElement
       if (!from?.closest('dialog')) opener.current = from

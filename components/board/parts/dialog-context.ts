@@ -3,18 +3,18 @@ import type { CommandDraft } from '#components/board/live/live-board.ts'
 import type { Id } from '#lib/board/model/state'
 
 /** What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks. */
-export type DialogKind =
-  | { kind: 'menu' | 'share' | 'people' | 'name' | 'acts' | 'keys' | 'signals' | 'missed' | 'join' }
-  | { kind: 'settings' | 'phase-timer' | 'paper' | 'fresh' | 'tables' | 'choose-table' | 'speakers' }
+export type DialogRequest =
+  | { kind: 'menu' | 'share' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
+  | { kind: 'settings' | 'phase-timer' | 'paper' | 'reset-votes' | 'tables' | 'choose-table' | 'speakers' }
   | { kind: 'close' | 'carry-over' | 'edit-takeaway' }
   | { kind: 'propose'; idea?: string }
   | { kind: 'topic' | 'edit' | 'merge'; topicId: Id }
   | { kind: 'note' | 'edit-note' | 'takeaway'; lineId: Id }
   | { kind: 'confirm'; title: string; text: string; choices: { yes: string; command: CommandDraft }[] }
 
-export const OpenDialogContext = createContext<(dialog: DialogKind) => void>(() => undefined)
+export const OpenDialogContext = createContext<(dialog: DialogRequest) => void>(() => undefined)
 
-export function useDialog(): (dialog: DialogKind) => void {
+export function useDialog(): (dialog: DialogRequest) => void {
   return use(OpenDialogContext)
 }
 

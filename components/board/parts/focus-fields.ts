@@ -1,4 +1,4 @@
-import type { DialogKind } from './dialog-context.ts'
+import type { DialogRequest } from './dialog-context.ts'
 
 /** Focuses the card's note field if that is open, else the main one. An iPhone opens its keyboard only during the tap. */
 export function focusNoteField(card?: Element | null): void {
@@ -11,7 +11,7 @@ export function focusNoteField(card?: Element | null): void {
 }
 
 /** Leads to a field for a new topic: the one on the page, or else one in a dialog. */
-export function startProposing(openDialog: (dialog: DialogKind) => void, idea = ''): void {
+export function startProposing(openDialog: (dialog: DialogRequest) => void, idea = ''): void {
   const field = document.querySelector<HTMLElement>('[data-key="propose"]')
   if (field) field.focus()
   else openDialog({ kind: 'propose', idea })

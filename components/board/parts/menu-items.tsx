@@ -9,7 +9,7 @@ import { boardPlace } from '#components/board/live/places.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { isSecondClick, useActionCommand } from './command-button.tsx'
-import { type DialogKind, useDialog } from './dialog-context.ts'
+import { type DialogRequest, useDialog } from './dialog-context.ts'
 
 /** Closes the dropdown or the dialog around a menu. */
 export const CloseMenuContext = createContext<() => void>(() => undefined)
@@ -50,7 +50,7 @@ export function ActionItem({ action, ...rest }: ItemProps & { action: BoardActio
   return command && <CommandItem {...rest} command={command} />
 }
 
-export function DialogItem({ dialog, ...rest }: ItemProps & { dialog: DialogKind }): ReactNode {
+export function DialogItem({ dialog, ...rest }: ItemProps & { dialog: DialogRequest }): ReactNode {
   const openDialog = useDialog()
   return <MenuItem {...rest} onPress={() => openDialog(dialog)} />
 }

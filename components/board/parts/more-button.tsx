@@ -3,10 +3,10 @@
 import { Ellipsis } from 'lucide'
 import type { ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
-import { type DialogKind, useDialog } from './dialog-context.ts'
+import { type DialogRequest, useDialog } from './dialog-context.ts'
 
 /** The ⋯ of a topic, a note or the speakers. It opens a dialog with the rest of its text and its actions. */
-export function MoreButton({ label, dialog }: { label: string; dialog: DialogKind }): ReactNode {
+export function MoreButton({ label, dialog }: { label: string; dialog: DialogRequest }): ReactNode {
   const openDialog = useDialog()
   return (
     <button

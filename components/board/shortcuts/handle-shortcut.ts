@@ -48,7 +48,7 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
     const action = findShortcut(event)?.action
     if (!action || event.repeat || event.defaultPrevented) return
     if (isTyping(from) || page.querySelector(openDialogSelector)) return
-    if (action !== 'keys' && !areShortcutsEnabled()) return
+    if (action !== 'shortcuts' && !areShortcutsEnabled()) return
 
     const effect = effectOfShortcut(action, from, context)
     if (!effect) return

@@ -4,7 +4,7 @@ import type { BoardLive, CommandDraft } from '#components/board/live/live-board.
 import { isModerator, mayPropose } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { focusNoteField, startProposing } from '#components/board/parts/focus-fields.ts'
 import { castVote, ownVoteCount, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Instant } from '#lib/board/model/state'
@@ -14,7 +14,7 @@ import type { CardAction, DialogAction, ShortcutAction } from './shortcut-keys.t
 export type ShortcutContext = {
   live: Pick<BoardLive, 'run' | 'store' | 'clock'>
   /** Missing in the pop-out, which has no dialogs, cards or fields. */
-  openDialog?: ((dialog: DialogKind) => void) | undefined
+  openDialog?: ((dialog: DialogRequest) => void) | undefined
 }
 
 type Effect = () => void
@@ -65,10 +65,10 @@ function undoCommandOf(state: BoardState, now: Instant): CommandDraft | null {
 }
 
 function mayOpen(dialog: DialogAction, state: BoardState): boolean {
-  if (dialog === 'people' || dialog === 'acts' || dialog === 'keys') return true
+  if (dialog === 'people' || dialog === 'log' || dialog === 'shortcuts') return true
   if (state.view.stage === 'closed') return false
 
-  return dialog === 'share' || dialog === 'signals' || isModerator(state)
+  return dialog === 'share' || dialog === 'alerts' || isModerator(state)
 }
 
 function effectOnCard(action: CardAction, card: HTMLElement, live: ShortcutContext['live']): Effect | null {

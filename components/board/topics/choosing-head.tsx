@@ -87,7 +87,7 @@ function choosingTitleOf({ view }: BoardState): string {
   })
 }
 
-export function choosingHintOf(state: BoardState): string {
+function choosingHintOf(state: BoardState): string {
   const { view } = state
   if (view.cancelled) return ''
   if (isHiddenUntilVoting(view)) return hiddenTopicsTextOf(state)

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
-import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { DialogItem } from '#components/board/parts/menu-items.tsx'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
@@ -19,7 +19,7 @@ export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
   if (status === 'discussing' || (!isOwn && !moderator)) return null
 
   const word = isOwn ? t('Withdraw') : t('Remove')
-  const question: DialogKind = {
+  const question: DialogRequest = {
     kind: 'confirm',
     title: isOwn ? t('Withdraw your topic?') : t('Remove this topic?'),
     text: t('“{title}” comes off the board. Everyone who voted for it gets their vote back.', {

@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
-import type { DialogKind } from '#components/board/parts/dialog-context.ts'
+import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { HideItem } from '#components/board/parts/hide-item.tsx'
 import { DialogItem } from '#components/board/parts/menu-items.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -59,7 +59,7 @@ export function EditNoteForm({ lineId, close }: { lineId: Id; close: () => void 
 
 function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
   const author = useBoard(({ index }) => (mine ? '' : (index.people.get(line.authorId ?? '')?.name ?? '')))
-  const question: DialogKind = {
+  const question: DialogRequest = {
     kind: 'confirm',
     title: t('Remove this note?'),
     text: removalText(bidiIsolate(line.text), author),

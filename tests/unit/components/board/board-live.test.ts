@@ -98,9 +98,9 @@ function visiting(shown = board) {
 }
 
 it('drops a waiting command if the visitor cancels, or presses something else', async () => {
-  const { run, join, cancelJoin, store } = visiting()
+  const { run, join, endJoinPrompt, store } = visiting()
   const presses = ['tea', 'naps'].map((topicId) => run({ type: 'vote', topicId }, 'board'))
-  cancelJoin()
+  endJoinPrompt()
   expect(store.get().joinFor).toBeNull()
 
   await join('Ana')

@@ -31,9 +31,10 @@ export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: React
   return renderToStaticMarkup(createElement(BoardProvider, { first } as ComponentProps<typeof BoardProvider>, page))
 }
 
-/** The text of some HTML, with one space for each tag. */
+/** The text of some HTML, with one space for each tag. It includes the counts that CSS draws. */
 export function wordsOf(html: string): string {
   return html
+    .replace(/<[^>]* data-count="(\d+)"[^>]*>/g, ' $1 ')
     .replace(/<[^>]*>/g, ' ')
     .replaceAll('&#x27;', '’')
     .replace(/[\u2068\u2069]/g, '')

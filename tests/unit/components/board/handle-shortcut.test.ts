@@ -114,9 +114,9 @@ const results: Record<string, [Board, object]> = {
   s: [talking, { kind: 'settings' }],
   w: [talking, { kind: 'people' }],
   i: [talking, { kind: 'share' }],
-  o: [talking, { kind: 'acts' }],
-  t: [talking, { kind: 'signals' }],
-  '?': [talking, { kind: 'keys' }],
+  o: [talking, { kind: 'log' }],
+  t: [talking, { kind: 'alerts' }],
+  '?': [talking, { kind: 'shortcuts' }],
 }
 const testedBelow = ['j', 'k', 'l', 'm']
 
@@ -234,7 +234,7 @@ it('opens the list of keys even if keys are off, so that they can be turned on',
   const { press, done } = aPage()
   setShortcutsEnabled(false)
   expect([press('?'), press('g')]).toEqual([true, false])
-  expect(done).toEqual([{ kind: 'keys' }])
+  expect(done).toEqual([{ kind: 'shortcuts' }])
 })
 
 it('lets someone who is typing a note vote with Escape and a digit, and takes them back to the note', () => {

@@ -36,7 +36,7 @@ it("goes by the key's position on non-Latin keyboards, and by its character othe
   expect(press('м', { code: 'KeyV' })).toBe('vote')
   expect(press('.', { code: 'KeyV' })).toBeUndefined()
   expect(press('١', { code: 'Digit1' })).toBe('thumb-up')
-  expect(press('?', { shiftKey: true, code: 'Slash' })).toBe('keys')
+  expect(press('?', { shiftKey: true, code: 'Slash' })).toBe('shortcuts')
 })
 
 it('assigns each key once', () => {

@@ -70,7 +70,9 @@ it('shows one table with its topic, takeaways and QR code, and its own queue', a
   const shown = await wall(room.noted(threeTables, ['Rehearse it', 'It does not']), 2)
   expect(wordsOf(shown)).toMatch(/^Table 2 May/)
   expect(wordsOf(shown)).toContain(`To discuss 6 ${queueOnPhones(threeTables, 2).slice(0, 3).join(' ')}`)
-  expect(wordsOf(shown)).toContain(`Discussing ${roomTopics[1]} 5:00 of 5 minutes Discussed 0 Latest takeaways It does not`)
+  expect(wordsOf(shown)).toContain(
+    `Discussing ${roomTopics[1]} 5:00 of 5 minutes Discussed 0 Latest takeaways It does not`,
+  )
   expect(shown).toContain('aria-label="QR code of example.org/b/abc?table=2"')
 })
 

@@ -32,7 +32,7 @@ function aTab(first: Board, who = 'ana', alertsAtOnce = false) {
   })
   const clock = createServerClock(async () => Date.now(), Date.now, Date.now())
   const store = createBoardStore({ ...seen(), present: 3 }, { member: null, moderator, going: false }, clock.now)
-  const tab = { alerts: [] as [string, number][], about: '', title: '', favicon: null as string | null }
+  const tab = { alerts: [] as [string, number][], about: '', title: '', isHidden: true, favicon: null as string | null }
   const stop = watchBoardForAlerts(
     { store, clock },
     {
@@ -40,6 +40,7 @@ function aTab(first: Board, who = 'ana', alertsAtOnce = false) {
         tab.alerts.push([moment, Math.floor((Date.now() - noon) / 1000)])
         tab.about = about
       },
+      isHidden: () => tab.isHidden,
       show: (title, favicon) => void Object.assign(tab, { title, favicon: favicon && decodeURIComponent(favicon) }),
     },
     alertsAtOnce,
@@ -62,6 +63,17 @@ const timeUp = {
   endsAt: noon + minutes(5),
   countedIds: ['ana', 'bo', 'mo'],
 } as const
+
+it('the title counts seconds only while the tab is hidden', () => {
+  const tab = aTab(discussingTea())
+  tab.isHidden = false
+  vi.advanceTimersByTime(seconds(2) + 100)
+  expect(tab.title).toBe('5 min')
+
+  tab.isHidden = true
+  vi.advanceTimersByTime(seconds(1))
+  expect(tab.title).toBe('4:57')
+})
 
 describe('the alerts of a timer', () => {
   it('come once with a minute left and once at the end, also when the vote opens just after', () => {
@@ -240,7 +252,12 @@ describe('a board that waits', () => {
       favicon: expect.stringContaining('<path'),
       alerts: [['start', 325]],
     })
-    expect(afterMovingOn(discussingTea(), 'ana')).toMatchObject({ title: '', favicon: null, alerts: [] })
+    expect(afterMovingOn(discussingTea(), 'ana')).toMatchObject({
+      title: '',
+      isHidden: true,
+      favicon: null,
+      alerts: [],
+    })
   })
 
   it('asks to close the board after the last topic, and to start one that is proposed then', () => {
