@@ -1,5 +1,6 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { bottomBar, chooseInMore, choosePhase, openMenu } from '#tests/support/board-page'
 import { test as base } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { roomNames, roomTopics } from '#tests/support/full-room'
@@ -88,16 +89,27 @@ async function expectInSight(...parts: Locator[]): Promise<void> {
   }
 }
 
+const hiddenPixels = (one: Element) => one.scrollHeight - one.clientHeight + one.scrollWidth - one.clientWidth
+
 type Spot = { key: string; left: number; right: number; top: number; bottom: number }
 
-/** The buttons of the bottom bar: what each does, and where it is. */
+/** The buttons of the bottom bar, without its message: what each does, and where it is. */
 function barOf(page: Page): Promise<Spot[]> {
-  return page.locator('.hand-bar button:visible').evaluateAll((all) =>
-    all.map((one) => {
-      const { left, right, top, bottom } = one.getBoundingClientRect()
-      return { key: one.dataset.key ?? one.ariaLabel ?? 'note', left, right, top, bottom }
-    }),
-  )
+  return bottomBar(page)
+    .locator('.button:visible:not(.bar-middle *)')
+    .evaluateAll((all) =>
+      all.map((one) => {
+        const { left, right, top, bottom } = one.getBoundingClientRect()
+        const { round } = Math
+        return {
+          key: one.dataset.key ?? one.textContent,
+          left: round(left),
+          right: round(right),
+          top: round(top),
+          bottom: round(bottom),
+        }
+      }),
+    )
 }
 
 /** Expects that no button has taken the place of another one, and that none has moved. */
@@ -121,26 +133,30 @@ for (const [name, viewport] of Object.entries({ laptop, phone }))
       await signInAs(page, 'organizer')
       const { timeboxId } = await room.discuss()
       await open(page, room.url)
-      const main = [button(page, /^Next speaker/), button(page, 'Pause'), button(page, 'Next topic')]
-      await expectInSight(page.locator('#stage'), page.locator('.board-cup'), ...main)
+      const main = [button(page, /^Next speaker/), button(page, 'Timer'), button(page, 'Next topic')]
+      await expectInSight(page.locator('#stage'), page.locator('.board-cup'), button(page, 'Pause'), ...main)
+      await expectInSight(page.locator('.next-speakers', { hasText: /Ana Peñafiel.* and 5 more/ }))
+      await button(page, 'Raised hands').click()
       await expect(page.locator('.hands > li')).toHaveCount(6)
       await expectInSight(...(await page.locator('.hands > li').all()).slice(0, viewport === phone ? 3 : 6))
-      await expect(page.locator('.hand-bar').getByRole('button', { name: 'Raise hand' })).toHaveCount(0)
+      await page.keyboard.press('Escape')
       await expect(page.locator('.button-primary:visible')).toHaveCount(1)
       const running = await barOf(page)
       await button(page, /^Next speaker/).click()
       await expect(page.locator('.speaker')).toContainText('Ana Peñafiel is speaking')
 
       await room.moderate({ type: 'end-timebox', timeboxId })
-      await expectInSight(button(page, 'Add 3 minutes'), button(page, 'Thumb up: more time'), ...main)
-      await expectInSight(page.locator('.board-header .time-left'), page.getByText(/0 of \d+ voted/))
-      const voting = await barOf(page)
-      expectNoSwap(running, voting)
+      await expectInSight(button(page, 'Add 3 min'), button(page, 'Thumb up: more time: 0'), ...main)
+      await expectInSight(page.getByText(/0 of \d+ voted/))
+      // More time takes the place of Pause, and ignores presses at first.
+      const besidePause = (spots: Spot[]) => spots.filter(({ key }) => !['start-or-pause', 'more-time'].includes(key))
+      expectNoSwap(besidePause(running), besidePause(await barOf(page)))
       expect(await axeFindings(page)).toEqual([])
 
       await button(page, 'Next topic').click()
-      await expectInSight(button(page, 'Start (5 minutes)'))
-      if (viewport === phone) expectNoSwap(voting, await barOf(page))
+      await expect(page.locator('#stage')).not.toHaveText(longest)
+      await expectInSight(page.locator('#stage'), button(page, 'Pause'), ...main)
+      expectNoSwap(running, await barOf(page))
       expect(await page.evaluate(() => scrollY)).toBe(0)
     })
   })
@@ -153,7 +169,8 @@ test('the queue shows six readable titles on a laptop', async ({ page, room }) =
   const titles = (await page.locator('[data-home="list-open"] .topic-title').all()).slice(0, 6)
   expect(titles).toHaveLength(6)
   await expectInSight(...titles)
-  for (const title of titles) expect((await title.boundingBox())?.width).toBeGreaterThan(300)
+  // The font is a pixel taller than its line.
+  for (const title of titles) expect(await title.evaluate(hiddenPixels)).toBeLessThanOrEqual(1)
   await page.emulateMedia({ colorScheme: 'dark' })
   expect(await axeFindings(page)).toEqual([])
 })
@@ -164,12 +181,14 @@ test.describe('a moderator on a phone', () => {
   test('sees the first topic during the vote, and has the other tools in a menu', async ({ page, room }) => {
     await signInAs(page, 'organizer')
     await open(page, room.url)
+    // The board's one message offers Undo for half a minute first.
+    await expect(button(page, /^Undo/)).toBeHidden({ timeout: 90_000 })
     await expectInSight(page.locator('.topic').first(), button(page, 'Split into tables…'))
     await expect(button(page, 'Settings…')).toBeHidden()
     await page.keyboard.press('s')
     await expect(page.getByLabel('Votes per person')).toBeVisible()
     await page.keyboard.press('Escape')
-    await button(page, 'More for this board').tap()
+    await openMenu(page)
     await expectInSight(button(page, 'Set a timer…'), button(page, 'Settings…'))
     expect(await axeFindings(page)).toEqual([])
   })
@@ -191,21 +210,27 @@ for (const [who, viewport] of [
       expect(await sidewaysFindings(page)).toEqual([])
       const pinned = (all: Element[]) =>
         all.filter((one) => /fixed|sticky/.test(getComputedStyle(one).position)).map(({ className }) => className)
-      expect(await page.locator('.board :visible').evaluateAll(pinned)).toEqual([])
+      // A laptop has room for the bar.
+      const allowed = viewport === phone ? [] : [expect.stringContaining('board-bar')]
+      expect(await page.locator('.board :visible').evaluateAll(pinned)).toEqual(allowed)
     }
     await expect(page.locator('html')).toHaveCSS('font-size', '32px')
     await expectNothingInTheWay()
-    for (const name of who === 'moderator' ? ['this board', 'Retry storms'] : []) {
-      await button(page, `More for ${name}`).click()
-      expect((await page.locator('.more-acts:visible').boundingBox())?.x).toBeGreaterThanOrEqual(0)
+    for (const name of ['Menu', 'More for Retry storms']) {
+      await button(page, name).click()
+      await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 })
       await page.keyboard.press('Escape')
     }
 
     const { timeboxId } = await room.discuss()
+    const isHandInSheet = who === 'moderator'
+    if (isHandInSheet) await button(page, 'Raised hands').click()
     await button(page, 'Raise hand').click()
+    if (isHandInSheet) await page.keyboard.press('Escape')
     await expect(page.locator('.turn')).toHaveText('6 people ahead of you')
     await room.moderate({ type: 'end-timebox', timeboxId })
-    await button(page, 'Thumb up: more time').click()
+    await page.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' }).click()
+    await expect(page.locator('.thumb-bar')).toBeHidden()
     await expect(page.locator('.thumbs').getByText(/1 of \d+ voted/)).toBeVisible()
     await expectNothingInTheWay()
 
@@ -215,10 +240,10 @@ for (const [who, viewport] of [
   })
 
 test('the topic field grows with its text, and still takes one line', async ({ page, room }) => {
+  await room.moderate({ type: 'set-phase', phase: 'collecting' })
   await room.join(page)
   await open(page, room.url)
   const field = page.getByLabel('What should we talk about?')
-  const hiddenPixels = (one: Element) => one.scrollHeight - one.clientHeight + one.scrollWidth - one.clientWidth
   const empty = await field.boundingBox()
   await page.keyboard.press('p')
   await page.keyboard.insertText('Who gets paged, and who decides, when both regions say that they lead?')
@@ -237,7 +262,7 @@ test('the topic field grows with its text, and still takes one line', async ({ p
   await expect(field).toHaveValue('')
   expect((await field.boundingBox())?.height).toBe(empty?.height)
 
-  await button(page, `Edit ${title}`).click()
+  await chooseInMore(page, title, 'Edit')
   const edited = page.getByRole('dialog').getByLabel('What should we talk about?')
   await expect(edited).toBeFocused()
   await expect(edited).toHaveValue(title)
@@ -250,48 +275,48 @@ test.describe('a participant on a phone', () => {
   test('votes in compact rows, and finds their votes and their topic', async ({ page, room }) => {
     await (await room.join(page)).send({ type: 'propose', title: 'A topic of my own' })
     await open(page, room.url)
-    await expectInSight(page.getByText('Give your 3 votes to what you most want to talk about.'))
+    await expectInSight(page.getByText('Pick your 3 favorites'))
     const rows = page.locator('.topic')
     await expect(rows).toHaveCount(21)
     expect((await page.locator('.topics').boundingBox())?.height).toBeLessThan(21 * 110)
     const [title, vote] = await Promise.all(
       [rows.locator('h3'), rows.locator('.vote')].map((all) => all.first().boundingBox()),
     )
-    expect(vote?.y).toBe(title?.y)
+    expect(vote?.x).toBeGreaterThanOrEqual(Number(title?.x) + Number(title?.width))
     expect(vote?.height).toBeGreaterThanOrEqual(44)
 
     const chosen = ['Retry storms', 'Schema changes with zero downtime']
     // Both scroll to the same spot, where two quick taps would be a double tap.
     for (const topic of chosen) await button(page, `Vote for ${topic}`).click()
-    await button(page, 'My votes 2').tap()
+    const filter = page.getByLabel('Topics to show')
+    await filter.selectOption('My votes')
     await expect(rows.locator('h3')).toHaveText(chosen)
-    await button(page, 'Take back your vote for Retry storms').tap()
-    await expect(button(page, 'My votes 1')).toBeVisible()
+    await button(page, 'Voted. Take back your vote for Retry storms').tap()
+    await expect(bottomBar(page).getByText('2 votes left')).toBeVisible()
     await expect(rows.locator('h3')).toHaveText(chosen)
-    await button(page, 'My topics 1').tap()
+    await filter.selectOption('My topics')
     await expect(rows.locator('h3')).toHaveText(['A topic of my own'])
-    await button(page, 'All 21').tap()
+    await filter.selectOption('All 21')
     await expect(rows).toHaveCount(21)
     expect(await axeFindings(page)).toEqual([])
     await page.setViewportSize({ width: 320, height: 568 })
     expect(await sidewaysFindings(page)).toEqual([])
   })
 
-  test('sends a note with the big button, and keeps topic and timer in sight', async ({ page, room }) => {
+  test('starts a note from the bar, and keeps a timer in sight', async ({ page, room }) => {
     await room.join(page)
     await room.discuss()
     await open(page, room.url)
-    expect((await page.locator('.board-header').boundingBox())?.height).toBeLessThanOrEqual(56)
+    expect((await page.locator('.board-header').boundingBox())?.height).toBeLessThanOrEqual(64)
     await button(page, 'Add a note').tap()
     await page.keyboard.type('Test the way back, too')
-    const topic = page.locator('.notes-topic')
-    await expect(topic).toHaveAttribute('data-title', longest)
-    await expectInSight(topic, page.locator('.stage-notes .time-left'), page.locator('.board-header .time-left'))
+    await expectInSight(page.getByLabel(`Add a note to ${longest}`), page.locator('.board-header .time-left'))
     await page.getByLabel('Kind of note').selectOption('action')
-    await button(page, 'Send note').tap()
+    await button(page, 'Add').tap()
     await expect(page.locator('.line:not(.pending)')).toContainText(/Action\s*Test the way back, too/)
-    await expect(page.getByLabel('Kind of note')).toHaveValue('note')
     await expect(page.getByLabel(/^Add a note to/)).toBeFocused()
+    await page.keyboard.type('And')
+    await expect(page.getByLabel('Kind of note')).toHaveValue('note')
     await expect(button(page, 'Add a note')).toBeVisible()
     await page.setViewportSize({ width: 320, height: 568 })
     expect(await sidewaysFindings(page)).toEqual([])
@@ -301,30 +326,34 @@ test.describe('a participant on a phone', () => {
     const { id: participantId } = await room.join(page)
     const { topicId, timeboxId } = await room.discuss()
     await open(page, room.url)
-    const calm = await barOf(page)
+    // The turn takes room from Add a note.
+    const hand = async () => (await barOf(page)).filter(({ key }) => key === 'hand')
+    await expectInSight(button(page, 'Raise hand'))
+    const calm = await hand()
     await button(page, 'Raise hand').tap()
     await expectInSight(page.locator('.turn', { hasText: '6 people ahead of you' }))
     await expect(button(page, 'Lower hand')).toHaveAttribute('aria-busy', 'false')
     await room.moderate({ type: 'call-on', topicId, participantId })
     const turn = page.locator('.turn', { hasText: 'Your turn to speak' })
     await expectInSight(turn)
-    await expect(turn).toHaveCSS('font-size', '24px')
-    expectNoSwap(calm, await barOf(page))
+    expectNoSwap(calm, await hand())
+    const speaking = await barOf(page)
 
+    await page.locator('.topic').last().scrollIntoViewIfNeeded()
+    await expectInSight(page.locator('.board-header .time-left'))
     // How the thumbs take a tap in the frame in which they appear.
     const atFirst = page.waitForFunction(() => {
       const thumb = document.querySelector('.thumb-bar .thumb')
       return thumb && getComputedStyle(thumb).pointerEvents
     })
     await room.moderate({ type: 'end-timebox', timeboxId })
-    expect(await (await atFirst).jsonValue()).toBe('none')
+    expect.soft(await (await atFirst).jsonValue()).toBe('none')
+    const thumbs = page.locator('.thumb-bar')
     await expectInSight(
-      button(page, 'Thumb down: move on'),
-      page.locator('.thumb-bar').getByText('Vote on another 3 minutes.'),
+      thumbs.getByRole('button', { name: 'Thumb down: move on' }),
+      thumbs.getByText('3 more minutes?'),
     )
-    for (const text of ['Another sip?', 'Vote on another 3 minutes.'])
-      await expect(page.locator('.stage').getByText(text).filter({ visible: true })).toHaveCount(1)
-    expectNoSwap(calm, await barOf(page))
+    expectNoSwap(speaking, await barOf(page))
     await page.emulateMedia({ colorScheme: 'dark' })
     expect(await axeFindings(page)).toEqual([])
   })
@@ -347,7 +376,7 @@ test.describe('a participant on a phone', () => {
 
 test('a practice board never says that its notes are public', async ({ page }) => {
   await page.goto('/practice')
-  await button(page, 'Close…').click()
+  await choosePhase(page, 'Close the board…')
   await button(page, 'Close board').click()
   await expect(page.getByLabel('What’s your takeaway?')).toHaveAccessibleDescription(/^Practice notes aren’t saved/)
   await expect(page.getByText(/on the web|On a real board, we’d draft/)).toHaveCount(0)

@@ -1,12 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { bottomBar } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs, signInByApi } from '#tests/support/site'
 
 // Unsent input is kept during reloads and network outages.
 
-/** A board in the voting phase with one topic, and a guest who opens it. */
+/** A board that takes topics and early votes, with one topic, and a guest who opens it. */
 async function aVote(page: Page, playwright: typeof import('@playwright/test'), base: string) {
   const { id, slug } = await aMeeting('Kept')
   const moderator = await playwright.request.newContext({ baseURL: base })
@@ -14,7 +15,6 @@ async function aVote(page: Page, playwright: typeof import('@playwright/test'), 
   const command = async (data: object) =>
     expect((await moderator.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...data } })).ok()).toBe(true)
   await command({ type: 'propose', title: 'Apples' })
-  await command({ type: 'set-phase', phase: 'voting' })
   await page.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Gus' } })
   await page.goto(`/events/${slug}/board`)
   await expect(page.locator('.connection.on')).toBeVisible()
@@ -42,13 +42,14 @@ test('missed events are listed again if the browser discards the page', async ({
   await command({ type: 'set-phase', phase: 'discussing' })
   await command({ type: 'start-topic', topicId })
   await page.goto(board)
-  const missed = page.getByRole('region', { name: 'While you were away' })
-  await expect(missed.getByRole('listitem')).toHaveText([
+  const missed = page.getByRole('button', { name: 'While you were away' })
+  await missed.click()
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([
     'The discussion started.',
     /^Now it’s “.Berries.”\.$/,
     /^“.Berries.” was proposed\.$/,
   ])
-  await missed.getByRole('button', { name: 'Got it' }).click()
+  await page.keyboard.press('Escape')
   await page.reload()
   await expect(page.locator('.connection.on')).toBeVisible()
   await expect(missed).toBeHidden()
@@ -58,16 +59,17 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   const { moderator, command, votes } = await aVote(page, playwright as never, baseURL ?? '')
   await page.route('**/commands', (route) => route.abort())
   await page.getByRole('button', { name: 'Vote for Apples' }).click()
-  await expect(page.getByText('2 votes left')).toBeVisible()
+  await expect(bottomBar(page).getByText('2 votes left')).toBeVisible()
   const title = page.getByLabel('What should we talk about?')
   await title.pressSequentially('Half a th')
+  await page.getByRole('button', { name: 'Add details' }).click()
   await page.getByLabel('Details').pressSequentially('It began when')
   const anonymously = page.getByLabel('Post anonymously')
   await anonymously.check()
 
   await page.reload()
   // The vote is still shown, although the server does not know it yet.
-  await expect(page.getByText('2 votes left')).toBeVisible()
+  await expect(bottomBar(page).getByText('2 votes left')).toBeVisible()
   expect(await votes()).toBe(0)
   await expect(title).toHaveValue('Half a th')
   await expect(page.getByLabel('Details')).toHaveValue('It began when')
@@ -98,9 +100,9 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   const kind = page.getByLabel('Kind of note')
   const owner = page.getByLabel('Owner')
   const day = page.getByLabel('Due date')
+  await line.pressSequentially('Half a li')
   await kind.selectOption('Action')
   await owner.selectOption('Gus')
-  await line.pressSequentially('Half a li')
   await day.fill('2027-02-01')
   await page.reload()
   await expect(line).toHaveValue('Half a li')
@@ -118,6 +120,7 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   await expect(line).toHaveValue('Half a line')
   await line.press('Enter')
   await expect(page.locator('.stage-notes').getByText(/^Half a line .Gus., due February 1$/)).toBeVisible()
+  await line.pressSequentially('And')
   await expect(kind).toHaveValue('note')
   await kind.selectOption('Action')
   await expect(owner.locator('option:checked')).toHaveText('No owner yet')
@@ -133,7 +136,7 @@ test('votes and text from an outage are sent when the network returns', async ({
   await title.fill('Sent from a tunnel')
   await page.getByRole('button', { name: 'Propose', exact: true }).last().click()
   await title.fill('Half a th')
-  await expect(page.getByText('2 votes left')).toBeVisible()
+  await expect(bottomBar(page).getByText('2 votes left')).toBeVisible()
   await page.context().setOffline(false)
   await expect.poll(votes, { timeout: 30_000 }).toBe(1)
   await expect(page.locator('.connection.on')).toBeVisible({ timeout: 30_000 })

@@ -42,21 +42,25 @@ const skippedStates = [
   '503',
 ]
 
-/** The first words of the buttons that open a moderator's dialogs during the vote. */
-const dialogButtons = [
-  'People on this board',
-  'Propose',
-  'Invite',
-  'Edit',
-  'Merge',
-  'Remove',
-  'Tables…',
-  'Enter paper votes',
-  'Reset votes',
-  'Settings',
-  'Moderator log',
-  'Sounds and alerts',
-  'Shortcuts',
+/** The ways to a moderator's dialogs during the vote: the first words of each button to press. */
+const waysToDialogs = [
+  ['People on this board'],
+  ['Propose'],
+  ['Menu'],
+  ...[
+    'Share',
+    'Set a timer',
+    'Tables…',
+    'Enter paper votes',
+    'Reset votes',
+    'Settings',
+    'Moderator log',
+    'Sounds and alerts',
+    'Shortcuts',
+    'Close the board',
+  ].map((item) => ['Menu', item]),
+  ['More for'],
+  ...['Edit', 'Merge', 'Withdraw'].map((item) => ['More for', item]),
 ]
 
 const inTestLanguage = (english: string) =>
@@ -74,29 +78,30 @@ function pageStates(looker: Looker, known: Known): State[] {
   }))
 }
 
-/** A board's menus have no items until they are first opened. */
-async function renderMenus(page: Page): Promise<void> {
-  await page.locator('.more:not(:has(.more-acts)) > button').evaluateAll(async (buttons: HTMLElement[]) => {
-    for (const button of [...buttons, ...buttons]) {
-      button.click()
-      await Promise.resolve()
-    }
-  })
-}
-
-async function openDialog(page: Page, words: RegExp): Promise<void> {
-  const button = page.locator('button[type=button]', { hasText: words }).first()
-  // A moderator's menus are loaded after the board.
-  await expect(async () => {
-    await renderMenus(page)
-    expect(await button.count(), 'buttons that open this dialog').toBe(1)
-  }).toPass({ timeout: 15_000 })
-  await button.dispatchEvent('click')
+/** Presses the last button that starts with these words, even if phones hide it, and waits for its dialog. */
+async function openDialog(page: Page, words: string): Promise<void> {
+  const name = new RegExp(`^\\s*${inTestLanguage(words)}`)
+  await page.getByRole('button', { name, includeHidden: true }).last().dispatchEvent('click')
   await page.locator('dialog[open]').waitFor()
 }
 
+/** The texts of a board's dropdowns and ⋯ dialogs, which exist only while open. Of a list, it opens the first item. */
+async function textsOfMenus(page: Page): Promise<string[]> {
+  if (await page.locator('dialog[open]').count()) return []
+
+  const texts: string[] = []
+  const menu = page.locator('dialog[open], .dropdown-items')
+  for (const button of await page.locator('.board :is(.dropdown > button, .more:not(li + li *))').all()) {
+    await button.dispatchEvent('click')
+    texts.push(...textsOfHtml(await menu.innerHTML()))
+    await page.keyboard.press('Escape')
+    await menu.waitFor({ state: 'detached' })
+  }
+  return texts
+}
+
 async function dialogStates(db: Client, organizer: Page, { id, slug }: { id: string; slug: string }): Promise<State[]> {
-  // Invite needs a join code, and the moderator log an entry.
+  // Share needs a join code, and the moderator log an entry.
   await db.query(`UPDATE "Board" SET "joinCode" = 'JKH7K3' WHERE "id" = $1`, [id])
   for (const command of [
     { type: 'propose', title: toGreek('My own topic') },
@@ -106,16 +111,21 @@ async function dialogStates(db: Client, organizer: Page, { id, slug }: { id: str
     await expect(
       await organizer.request.post(paths.api.boardCommands(id), { data: { id: newId(), ...command } }),
     ).toBeOK()
-  const ofModerator = dialogButtons.map(
-    (words): State => ({
-      name: `dialog ${words}`,
+  const ofModerator = waysToDialogs.map(
+    (way): State => ({
+      name: `dialog ${way.join(' > ')}`,
       by: ['organizer'],
       go: async (page) => {
         await live(page, slug)
-        await openDialog(page, new RegExp(`^\\s*${inTestLanguage(words)}`))
+        for (const words of way) await openDialog(page, words)
       },
     }),
   )
+  const removeFirstTopic = async (page: Page) => {
+    await live(page, slug)
+    await page.locator('.topic .more').first().click()
+    await openDialog(page, 'Remove')
+  }
   const refuseJoin = async (page: Page) => {
     await live(page, slug)
     await page.locator('form.board-join button').first().click()
@@ -125,10 +135,11 @@ async function dialogStates(db: Client, organizer: Page, { id, slug }: { id: str
     await live(page, slug)
     await page.getByLabel(inTestLanguage('Your name')).fill(toGreek('Gus'))
     await page.keyboard.press('Enter')
-    await openDialog(page, new RegExp(inTestLanguage('Change name')))
+    for (const words of ['People on this board', 'Change name']) await openDialog(page, words)
   }
   return [
     ...ofModerator,
+    { name: 'dialog Remove', by: ['organizer'], go: removeFirstTopic },
     { name: 'refused-join', by: ['visitor'], go: refuseJoin },
     { name: 'dialog Change name', by: ['visitor'], go: joinAndRename },
   ]
@@ -196,12 +207,11 @@ async function checkStates(page: Page, looker: Looker, states: State[], findings
         overflows.map((problem) => `${name} ${problem}`),
       )
       findings.add(place, await brokenWordFindings(page))
-      await renderMenus(page)
       // A board gets its code when it is first opened.
       const { rows } = await db.query<{ joinCode: string | null }>('SELECT "joinCode" FROM "Board"')
       findings.addEnglish(
         place,
-        textsOfHtml(await page.content()),
+        [...textsOfHtml(await page.content()), ...(await textsOfMenus(page))],
         rows.flatMap(({ joinCode }) => joinCode ?? []),
       )
     } catch (error) {

@@ -1,5 +1,6 @@
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { chooseInMenu } from '#tests/support/board-page'
 import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { joinBoardAs } from '#tests/support/guest'
@@ -51,7 +52,7 @@ test('the note field is one tap away, and stays put while notes and hands arrive
     await hour.moderate({ type: 'add-line', topicId: hour.topicId, kind: 'note', text })
   const { me } = await (await request.get(`/api/boards/${hour.id}`)).json()
   await hour.moderate({ type: 'raise-hand', topicId: hour.topicId, participantId: me.id })
-  await expect(page.getByRole('heading', { name: 'Waiting to speak' })).toBeAttached()
+  await expect(page.getByText('Waiting to speak')).toBeAttached()
   await expect(page.locator('.line')).toContainText(['Four', 'Three', 'Two', 'One'])
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1)
 })
@@ -80,7 +81,7 @@ test('a phone whose stream stalled shows the thumb vote when it is unlocked', as
     await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
     await reopened
     await page.clock.resume()
-    await expect(page.locator('.hand-bar').getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
+    await expect(page.getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
   } finally {
     network.close()
   }
@@ -177,16 +178,21 @@ test('a moderator has menus, keys and thumbs with what iOS 16.4 offers', async (
   const hide = page.getByRole('button', { name: 'Hide Naps' })
   await page.getByRole('button', { name: 'More for Naps' }).tap()
   await expect(hide).toBeInViewport({ ratio: 1 })
-  await page.getByRole('heading', { level: 1 }).tap()
+  await page.touchscreen.tap(100, 10)
   await expect(hide).toBeHidden()
+  const shorten = page.getByRole('button', { name: 'Take off a minute' })
+  await page.getByRole('button', { name: 'Timer', exact: true }).tap()
+  await expect(shorten).toBeInViewport({ ratio: 1 })
+  await page.getByRole('heading', { level: 1 }).tap()
+  await expect(shorten).toBeHidden()
   await page.keyboard.press('h')
-  await expect(page.locator('.turn')).toHaveText('You’re next')
-  await expect(page.locator('.turn')).toBeInViewport()
-  await page.getByRole('button', { name: 'Sounds and alerts' }).tap()
+  await expect(page.getByRole('status')).toContainText('You’re next')
+  await expect(page.locator('.next-speakers')).toBeVisible()
+  await chooseInMenu(page, 'Sounds and alerts')
   await expect(page.getByText('This browser doesn’t let websites show notifications.')).toBeVisible()
   await page.keyboard.press('Escape')
   await hour.moderate({ type: 'end-timebox', timeboxId: hour.timeboxId })
-  await expect(page.getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
+  await expect(page.getByRole('button', { name: 'Thumb up: more time' }).first()).toBeInViewport()
   expect(errors).toEqual([])
 })
 
@@ -220,7 +226,7 @@ test('a guest who is faster than the scripts keeps their name, and joins once th
 })
 
 test('a topic or a note that is typed before the scripts have loaded is not lost to Enter', async ({ page, hour }) => {
-  // A phone has the form for topics in a dialog.
+  // A phone shows the note field only after a tap.
   await page.setViewportSize({ width: 1280, height: 720 })
   await signInAs(page, 'member')
   const { slug } = await aMeeting('Quick topics')

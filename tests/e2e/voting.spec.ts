@@ -1,19 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { bottomBar, chooseInMenu, choosePhase, openMore } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs } from '#tests/support/site'
 
-const titles = (page: Page, list: string) => page.locator(`section[aria-labelledby="list-${list}"] .topic-title`)
-
-async function moderate(page: Page, title: string): Promise<void> {
-  await page.getByRole('button', { name: `More for ${title}` }).click()
-}
-
-async function useTool(page: Page, name: string): Promise<void> {
-  await moderate(page, 'this board')
-  await page.getByRole('button', { name }).click()
-}
+const titles = (page: Page, list: string) => page.locator(`[data-home="list-${list}"] .topic-title`)
 
 test('a moderator configures the vote, people stack votes by keyboard, and topics are sorted, merged and parked', async ({
   page,
@@ -32,75 +24,76 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
     await expect(one.locator('.connection.on')).toBeVisible()
   }
 
-  await useTool(page, 'Settings…')
+  await chooseInMenu(page, 'Settings…')
   await page.getByLabel('Votes per person').fill('4')
   await page.getByText('More options').click()
   await page.getByLabel('People can put several votes on one topic').check()
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
-  await expect(guest.getByText('4 votes left')).toBeVisible()
+  await expect(bottomBar(guest).getByText('4 votes left')).toBeVisible()
 
   await guest.getByRole('button', { name: 'Vote for Cherries' }).click()
   await expect(page.getByRole('img', { name: '1 vote', exact: true })).toBeVisible()
-  await useTool(page, 'Reset votes…')
+  await chooseInMenu(page, 'Reset votes…')
   await page.getByRole('button', { name: 'Reset votes', exact: true }).click()
   await expect(guest.getByText('1 earlier vote')).toBeVisible()
   await page.getByRole('button', { name: 'Start voting' }).click()
-  await expect(guest.getByText('4 votes left')).toBeVisible()
-  await useTool(page, 'Set a timer…')
-  await expect(page.getByRole('button', { name: '1 min' })).toBeFocused()
+  await expect(bottomBar(guest).getByText('4 votes left')).toBeVisible()
+  await chooseInMenu(page, 'Set a timer…')
+  await expect(page.getByRole('heading', { name: 'Set a timer' })).toBeFocused()
   await page.getByRole('button', { name: '2 min' }).click()
-  await expect(page.getByRole('button', { name: 'More for this board' })).toBeFocused()
-  await expect(guest.getByText('Time to vote')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Menu' })).toBeFocused()
+  await expect(bottomBar(guest).locator('.time-left')).toBeVisible()
 
   await guest.locator('#list-open').focus()
   for (const key of ['j', 'v', 'v']) await guest.keyboard.press(key)
-  await expect(guest.getByRole('img', { name: 'your 2 votes' })).toBeVisible()
+  await expect(guest.getByRole('button', { name: 'Take back one of your 2 votes for Apples' })).toBeVisible()
   await guest.keyboard.press('v')
-  await expect(guest.getByText('1 vote left')).toBeVisible()
+  await expect(bottomBar(guest).getByText('1 vote left')).toBeVisible()
   await guest.keyboard.press('Shift+V')
-  await expect(guest.getByText('2 votes left')).toBeVisible()
+  await expect(bottomBar(guest).getByText('2 votes left')).toBeVisible()
   await guest.keyboard.press('d')
-  await expect(page.getByText('1 of 2 done voting')).toBeVisible()
+  await expect(page.getByText('1 of 2 done')).toBeVisible()
 
-  await useTool(page, 'Settings…')
+  await chooseInMenu(page, 'Settings…')
   await page.getByLabel('Votes per person').fill('1')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByLabel('Votes per person')).toHaveAttribute('aria-invalid', 'true')
   await expect(page.getByLabel('Votes per person')).toBeFocused()
   await expect(page.getByText('Someone has used more votes than that.').last()).toBeVisible()
   await page.keyboard.press('Escape')
-  await useTool(page, 'Enter paper votes…')
+  await chooseInMenu(page, 'Enter paper votes…')
   await page.getByLabel('People voting on paper').fill('2')
   await page.getByRole('textbox', { name: 'Berries' }).fill('1')
   await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
   await expect(page.getByText('1 on paper')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Discussing' }).click()
+  await page.getByRole('button', { name: 'Start the discussion' }).click()
   await expect(titles(guest, 'open')).toHaveText(['Apples', 'Berries', 'Cherries'])
   // The cards move when the discussion starts, which would end a drag.
   await expect(page.getByRole('heading', { name: 'To discuss' })).toBeVisible()
-  await page.getByRole('button', { name: 'Move Cherries' }).dragTo(titles(page, 'open').first())
+  await titles(page, 'open').last().dragTo(titles(page, 'open').first())
   await expect(titles(guest, 'open')).toHaveText(['Cherries', 'Apples', 'Berries'])
-  await page.getByRole('button', { name: 'Move Berries' }).press('ArrowUp')
+  const berries = page.getByRole('heading', { name: 'Berries' })
+  for (const key of ['m', 'ArrowUp']) await berries.press(key)
   await expect(titles(guest, 'open')).toHaveText(['Cherries', 'Berries', 'Apples'])
-  await expect(page.getByRole('button', { name: 'Move Berries' })).toBeFocused()
+  await expect(berries).toBeFocused()
   await expect(page.locator('[role=status][aria-live]')).toContainText(/Berries.* is now 2 of 3\./)
 
   await expect(page.getByText('2 votes by guests')).toHaveCount(0)
-  await moderate(page, 'Apples')
+  await openMore(page, 'Apples')
   await expect(page.getByText('2 votes by guests')).toBeVisible()
   await page.getByRole('button', { name: 'Merge Apples with another topic' }).click()
   await page.getByRole('radio', { name: /Berries/ }).check()
   await page.getByRole('button', { name: 'Merge', exact: true }).click()
-  await expect(page.getByRole('heading', { name: 'Berries' })).toBeFocused()
+  await expect(berries).toBeFocused()
   await expect(guest.getByRole('list', { name: 'Merged into this topic' })).toContainText('Apples')
   await expect(guest.getByRole('img', { name: '3 votes, 2 are yours' })).toBeVisible()
-  await moderate(page, 'Cherries')
+  await openMore(page, 'Cherries')
   await page.getByRole('button', { name: 'Park Cherries' }).click()
   await expect(titles(guest, 'parked')).toHaveText(['Cherries'])
 
-  await page.getByRole('button', { name: 'Close…' }).click()
+  await choosePhase(page, 'Close the board…')
   await page.getByRole('button', { name: 'Close board' }).click()
   await expect(guest.getByText('Your votes: 2')).toBeVisible()
   await expect(guest.locator('.receipt li')).toHaveText(['Berries 2 votes'])
