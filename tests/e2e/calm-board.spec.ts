@@ -1,0 +1,279 @@
+import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
+import { newId } from '#lib/ids'
+import { bottomBar, chooseInMenu } from '#tests/support/board-page'
+import { test as base } from '#tests/support/browser'
+import { aMeeting } from '#tests/support/dump'
+import { roomTopics } from '#tests/support/full-room'
+import { joinBoardAs } from '#tests/support/guest'
+import { signInAs, signInByApi } from '#tests/support/site'
+
+// The board shows few controls, keeps them in place, and loses no press and no text.
+
+type Role = 'moderator' | 'guest' | 'visitor'
+
+/** A board that has collected six topics, of which the first two are “Tea” and “Naps”. */
+async function aBoard(request: APIRequestContext, page: Page) {
+  await signInByApi(request, 'organizer')
+  const { id, slug } = await aMeeting('A calm board', {
+    joinUrl: 'https://meet.example.org/call',
+    startsAt: new Date(),
+    endsAt: new Date(Date.now() + 3_600_000),
+  })
+
+  async function post(from: APIRequestContext, path: string, body: object): Promise<string> {
+    const data = { id: newId(), ...body }
+    await expect(await from.post(`/api/boards/${id}/${path}`, { data })).toBeOK()
+    return data.id
+  }
+
+  const moderate = (command: object) => post(request, 'commands', command)
+  const setPhase = (phase: string) => moderate({ type: 'set-phase', phase })
+  const topicId = await moderate({ type: 'propose', title: 'Tea', details: 'Green or black, and for how long?' })
+  const nextId = await moderate({ type: 'propose', title: 'Naps' })
+  for (const title of roomTopics.slice(0, 4)) await moderate({ type: 'propose', title })
+  await moderate({ type: 'change-settings', settings: { romanVoteSeconds: 0 } })
+
+  /** Starts “Tea” with “Naps” up next, and returns the id of its timebox. */
+  async function discuss(): Promise<string> {
+    await moderate({ type: 'vote', topicId: nextId })
+    await setPhase('discussing')
+    return moderate({ type: 'start-topic', topicId })
+  }
+
+  async function open(role: Role, hash = ''): Promise<void> {
+    if (role === 'moderator') await signInAs(page, 'organizer')
+    if (role === 'guest') await post(page.request, 'participants', { name: 'Gus' })
+    await page.goto(`/events/${slug}/board${hash}`)
+    await expect(page.locator('.connection.on')).toBeVisible()
+  }
+
+  /** The board as the server has it, for the page's viewer. */
+  const saved = async () => (await page.request.get(`/api/boards/${id}`)).json()
+
+  return { topicId, nextId, moderate, setPhase, discuss, open, saved }
+}
+
+const test = base.extend<{ board: Awaited<ReturnType<typeof aBoard>> }>({
+  board: async ({ request, page }, use) => use(await aBoard(request, page)),
+})
+
+const laptop = { width: 1440, height: 900 }
+const phone = { width: 390, height: 844 }
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const topicField = (page: Page) => page.getByLabel('What should we talk about?')
+
+/** The names of the controls that a pointer can reach without scrolling. */
+function controlsInSight(page: Page): Promise<string[]> {
+  return page.locator('a, button, input, select, textarea, summary').evaluateAll((controls) =>
+    controls.flatMap((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect()
+      const isOnTop = control.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+      return isOnTop ? [control.ariaLabel ?? control.textContent] : []
+    }),
+  )
+}
+
+/** The types of the commands that the page sends from now on. */
+function recordCommands(page: Page): string[] {
+  const types: string[] = []
+  page.on('request', (request) => {
+    if (request.url().endsWith('/commands')) types.push(request.postDataJSON().type)
+  })
+  return types
+}
+
+for (const { role, viewport, most, main } of [
+  { role: 'moderator', viewport: laptop, most: 28, main: 'Next topic' },
+  { role: 'moderator', viewport: phone, most: 14, main: 'Next topic' },
+  { role: 'guest', viewport: laptop, most: 18, main: 'Raise hand' },
+  { role: 'guest', viewport: phone, most: 11, main: 'Raise hand' },
+] as const)
+  test(`a ${role} sees at most ${most} controls at ${viewport.width} px`, async ({ page, board }) => {
+    await board.discuss()
+    for (const text of ['Green', 'Three minutes', 'No milk'])
+      await board.moderate({ type: 'add-line', topicId: board.topicId, kind: 'note', text })
+    await page.setViewportSize(viewport)
+    await board.open(role)
+    await expect.poll(() => controlsInSight(page)).toContain(main)
+
+    const controls = await controlsInSight(page)
+    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(most)
+  })
+
+for (const viewport of [{ width: 1366, height: 650 }, { width: 640, height: 800 }, phone])
+  test(`at ${viewport.width} px, the next step is in sight, and no bar changes its height`, async ({ page, board }) => {
+    await page.setViewportSize(viewport)
+    await board.open('moderator')
+    const step = bottomBar(page).locator('.button-primary')
+    const heights = () =>
+      page.locator('.board-header, .board-bar').evaluateAll((all) => all.map((one) => one.clientHeight))
+    const atFirst = await heights()
+
+    async function expectStep(name: string): Promise<void> {
+      await expect(step).toHaveText(name)
+      await expect(step).toBeInViewport({ ratio: 1 })
+      expect(await heights(), name).toEqual(atFirst)
+    }
+
+    for (const name of ['Start voting', 'Start the discussion', 'Start (5 minutes)']) {
+      await expectStep(name)
+      await step.click()
+    }
+    await expectStep('Next topic')
+
+    await page.keyboard.press('e')
+    await expect(page.getByText(/0 of \d voted/)).toBeVisible()
+    await expectStep('Next topic')
+
+    await board.setPhase('closed')
+    await expectStep('Edit notes')
+  })
+
+for (const viewport of [laptop, phone])
+  test(`at ${viewport.width} px, a Vote button stays in place when voting starts`, async ({ page, board }) => {
+    await page.setViewportSize(viewport)
+    await board.open('guest')
+    const vote = button(page, 'Vote for Naps')
+    const before = await vote.boundingBox()
+
+    await board.setPhase('voting')
+    await expect(page.getByText('Pick your 3 favorites')).toBeVisible()
+    expect(await vote.boundingBox()).toEqual(before)
+  })
+
+for (const { count, size } of [
+  { count: 6, size: 'large' },
+  { count: 13, size: 'rows' },
+])
+  test(`a press on Vote counts if voting on ${count} topics starts before its end`, async ({ page, board }) => {
+    const network = await page.context().newCDPSession(page)
+    await network.send('Network.enable')
+    const messages: string[] = []
+    network.on('Network.eventSourceMessageReceived', ({ data }) => messages.push(data))
+    await page.clock.install()
+    await board.open('guest')
+    for (const title of roomTopics.slice(6, count)) await board.moderate({ type: 'propose', title })
+    await expect(page.locator('.topics-large > .topic')).toHaveCount(count)
+
+    await button(page, 'Vote for Tea').hover()
+    // For the page, the press lasts 300 ms, however long the server takes.
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5_000)
+    await page.mouse.down()
+    await board.setPhase('voting')
+    await expect.poll(() => messages.join()).toContain('"phase":"voting"')
+    await page.clock.runFor(300)
+    await page.mouse.up()
+    await page.clock.resume()
+
+    await expect.poll(board.saved).toMatchObject({ me: { votes: [board.topicId] } })
+    await expect(page.getByText('Pick your 3 favorites')).toBeVisible()
+    await expect(page.locator(`.topics-${size} > .topic`)).toHaveCount(count)
+  })
+
+for (const type of ['finish-topic', 'next-topic'])
+  test(`a note that is typed during ${type} runs no command, and stays with its topic`, async ({ page, board }) => {
+    const timeboxId = await board.discuss()
+    await board.open('moderator')
+    const commands = recordCommands(page)
+    await page.getByLabel('Add a note to Tea').pressSequentially('We ')
+
+    await board.moderate({ type, timeboxId, ...(type === 'next-topic' && { topicId: board.nextId }) })
+    await expect(page.locator('#stage')).toHaveText('Naps')
+    await page.keyboard.type('agree again\n')
+
+    await expect.poll(board.saved).toMatchObject({ lines: [{ topicId: board.topicId, text: 'We agree again' }] })
+    expect(commands).toEqual(['add-line'])
+  })
+
+test('keys run nothing after the topic field has disappeared, until Escape', async ({ page, board }) => {
+  await board.open('moderator')
+  const commands = recordCommands(page)
+  await topicField(page).pressSequentially('On ')
+
+  await board.discuss()
+  await expect(button(page, 'Next topic')).toBeEnabled()
+  await page.keyboard.type('managing teams')
+
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('h')
+  await expect.poll(() => commands).toEqual(['raise-hand'])
+})
+
+test('one Undo takes back Next topic', async ({ page, board }) => {
+  await board.discuss()
+  await board.open('moderator')
+  await button(page, 'Next topic').click()
+  await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Naps/)
+
+  await page.getByRole('button', { name: /^Undo: .*Naps/ }).click()
+  await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Tea/)
+  await expect(page.getByRole('region', { name: 'To discuss' }).locator('h3').first()).toHaveText('Naps')
+  await expect.poll(board.saved).toMatchObject({ current: { topicId: board.topicId } })
+})
+
+/** Pastes and sends a text that is over the field's limit. */
+async function expectKeptWhole(field: Locator, limit: number): Promise<void> {
+  const text = 'x'.repeat(limit + 7)
+  await field.focus()
+  await field.page().keyboard.insertText(text)
+  await field.press('Enter')
+
+  const message = field.page().locator('.refusal, .field-error', { hasText: new RegExp(`\\b${limit}\\b`) })
+  await expect(message).toBeInViewport()
+  await expect(field).toHaveValue(text)
+  await field.clear()
+}
+
+test('a pasted text that is too long stays whole, and a message names the limit', async ({ page, board }) => {
+  await board.open('visitor')
+  await expectKeptWhole(page.getByLabel('Your name'), 60)
+
+  await board.open('moderator')
+  await expectKeptWhole(topicField(page), 140)
+
+  await board.discuss()
+  await expectKeptWhole(page.getByLabel('Add a note to Tea'), 500)
+
+  await chooseInMenu(page, 'Tables…')
+  await button(page, 'Split into 2 tables').click()
+  await expectKeptWhole(page.getByRole('textbox', { name: 'Table 1' }), 30)
+  await page.keyboard.press('Escape')
+
+  await board.setPhase('closed')
+  await expectKeptWhole(page.getByLabel('What’s your takeaway?'), 500)
+})
+
+for (const phase of ['collecting', 'voting'])
+  test(`a visitor’s first topic asks for the name on the way, while ${phase}`, async ({ page, board }) => {
+    if (phase === 'voting') await board.setPhase(phase)
+    await board.open('visitor', '#propose')
+    await expect(topicField(page)).toBeFocused()
+    await page.keyboard.type('Biscuits\n')
+    await joinBoardAs(page.getByRole('dialog', { name: 'Join to take part' }), 'Vera')
+
+    await expect.poll(board.saved).toMatchObject({ me: { name: 'Vera', topics: [expect.any(String)] } })
+    await expect(page.locator('.topic', { hasText: 'Biscuits' })).toContainText('By you')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
+
+test('a visitor’s first vote asks for the name on the way', async ({ page, board }) => {
+  await board.open('visitor', `#topic-${board.topicId}`)
+  await expect(button(page, 'Vote for Tea')).toBeFocused()
+  await page.keyboard.press('Enter')
+  await joinBoardAs(page.getByRole('dialog', { name: 'Join to vote' }), 'Vera')
+
+  await expect.poll(board.saved).toMatchObject({ me: { name: 'Vera', votes: [board.topicId] } })
+  await expect(button(page, 'Voted. Take back your vote for Tea')).toBeFocused()
+})
+
+test('the thumbs are one Tab away when their vote opens', async ({ page, board }) => {
+  const timeboxId = await board.discuss()
+  await board.open('guest')
+  await button(page, 'Menu').focus()
+
+  await board.moderate({ type: 'end-timebox', timeboxId })
+  await expect(page.getByRole('heading', { name: '3 more minutes?' })).toBeFocused()
+  await page.keyboard.press('Tab')
+  await expect(button(page, 'Thumb up: more time')).toBeFocused()
+})
