@@ -277,3 +277,43 @@ test('the thumbs are one Tab away when their vote opens', async ({ page, board }
   await page.keyboard.press('Tab')
   await expect(button(page, 'Thumb up: more time')).toBeFocused()
 })
+
+test('a moderator goes on with a note after pressing a button, and sees where it was saved', async ({
+  page,
+  board,
+}) => {
+  await board.discuss()
+  await board.open('moderator')
+  await page.getByLabel('Add a note to Tea').fill('We agreed th')
+  await button(page, 'Next topic').click()
+  await expect(page.locator('#stage')).toHaveText('Naps')
+
+  await page.keyboard.type('at green wins\n')
+  await expect(page.getByText(/^Your note is saved under “.Tea.”/)).toBeVisible()
+  expect(await board.saved()).toMatchObject({
+    current: { topicId: board.nextId },
+    lines: [{ topicId: board.topicId, text: 'We agreed that green wins' }],
+  })
+})
+
+test('a note that the closing interrupted can become the takeaway', async ({ page, board }) => {
+  await board.discuss()
+  await board.open('guest')
+  await page.getByLabel('Add a note to Tea').fill('Green wins')
+  await board.setPhase('closed')
+
+  await button(page, 'Post as my takeaway').click()
+  await expect(button(page, 'Discard')).toBeHidden()
+  expect((await board.saved()).closing).toMatchObject([{ text: 'Green wins' }])
+})
+
+test('pressing I’m done after the last vote leaves it on', async ({ page, board }) => {
+  await board.moderate({ type: 'change-settings', settings: { votesEach: 1 } })
+  await board.setPhase('voting')
+  await board.open('guest')
+  await button(page, 'Vote for Tea').click()
+  await expect(button(page, 'I’m done')).toHaveAttribute('aria-pressed', 'true')
+
+  await button(page, 'I’m done').press('Enter')
+  await expect(button(page, 'I’m done')).toHaveAttribute('aria-pressed', 'true')
+})

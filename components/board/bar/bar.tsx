@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isModerator, takesPart } from '#components/board/live/people.ts'
+import { keepFocusInNote } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -20,6 +21,7 @@ export function BottomBar({ idea, children }: { idea: string; children: ReactNod
   return (
     <section
       aria-label={t('What to do now')}
+      onMouseDown={keepFocusInNote}
       className={cx('board-bar', controls && 'runs', justChanged && 'just-changed', isOpen && 'needs-script')}
     >
       {children}

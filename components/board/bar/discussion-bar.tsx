@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { takesPart } from '#components/board/live/people.ts'
 import { notesTopicOf } from '#components/board/live/stage-topics.ts'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { focusNoteField } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { ThumbVoteBar } from '#components/board/stage/thumb-vote-bar.tsx'
@@ -42,6 +43,7 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   const hasNotes = useBoard((state) => notesTopicOf(state) !== undefined)
   const isSeated = useBoard(({ table }) => table !== null)
   const tables = useTableComponents()
+  const openDialog = useDialog()
   if (!joined) return null
 
   return (
@@ -53,6 +55,11 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
         </Button>
       ) : null}
       <RaiseHandButton variant="primary" />
+      {tables && !isSeated ? (
+        <Button className="run-table" onClick={() => openDialog({ kind: 'choose-table' })}>
+          {t('Choose your table')}
+        </Button>
+      ) : null}
       {!hasTopic && isSeated && tables ? <tables.RunTableButton variant="primary" /> : null}
       {!hasTopic && !tables ? <p className="bar-hint">{t('Waiting for the moderator')}</p> : null}
     </>

@@ -1,11 +1,10 @@
 'use client'
 
-import { ArrowRight, Check, ChevronUp, Minus, Pause, Play, Plus, ThumbsUp, Timer } from 'lucide'
+import { Check, ChevronUp, Minus, Pause, Play, Plus, ThumbsUp, Timer } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
-import { nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
@@ -16,7 +15,6 @@ import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { t, tIn } from '#lib/translation/t'
-import { useIsTimeToClose } from './next-step.tsx'
 import { usePressGuard } from './use-just-changed.ts'
 
 /** Pause, +1 min and the Timer menu, as one group. */
@@ -47,8 +45,6 @@ export function TimerButtons(): ReactNode {
 }
 
 function TimerItems(): ReactNode {
-  const hasNext = useBoard((state) => nextTopicOf(state) !== undefined)
-  const isTimeToClose = useIsTimeToClose()
   return (
     <>
       <ActionItem action="minute-more" icon={Plus}>
@@ -63,11 +59,6 @@ function TimerItems(): ReactNode {
       <ActionItem action="finish" icon={Check}>
         {t('Finish topic')}
       </ActionItem>
-      {isTimeToClose && hasNext ? (
-        <ActionItem action="next-topic" icon={ArrowRight}>
-          {t('Next topic')}
-        </ActionItem>
-      ) : null}
     </>
   )
 }

@@ -5,15 +5,17 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { UndoButton } from './undo-button.tsx'
+import { usePressGuard } from './use-just-changed.ts'
 import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
-function useLastAction(): { actId: Id; text: string } | null {
+/** The props of the Undo button. After an undo it stands for the action before, which a second press must not undo. */
+function useLastAction() {
   const act = useRecentUndoableAct()
   const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
-  return act ? { actId: act.id, text } : null
+  const guard = usePressGuard(useBoard(({ view }) => view.acts.filter(({ undone }) => undone).length.toString()))
+  return act ? { actId: act.id, text, ...guard } : null
 }
 
 /** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
@@ -35,7 +37,7 @@ export function UndoIconButton(): ReactNode {
   if (!last) return null
 
   return (
-    <UndoButton {...last} variant="quiet" className="undo-icon" title={t('Undo')}>
+    <UndoButton {...last} variant="quiet" className="undo-icon" title={`${t('Undo')}: ${last.text}`}>
       <Icon of={Undo2} size={18} />
     </UndoButton>
   )

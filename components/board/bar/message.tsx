@@ -13,6 +13,7 @@ import { Button } from '#components/ui/button.tsx'
 import { votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { TopicAddedNotice } from './topic-added-notice.tsx'
+import { useExpiringMessage } from './use-expiring-message.ts'
 import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
 const useActingModeratorModule = createLazyModuleHook(
@@ -56,7 +57,7 @@ function MostImportantNotice(): ReactNode {
   const controls = useRunControls()
   const acting = useActingModeratorModule()
 
-  if (addedId) return <TopicAddedNotice key={addedId} topicId={addedId} />
+  if (addedId) return <TopicAddedNotice topicId={addedId} />
   if (undoable && controls) return <controls.LastActionWithUndo />
   if (hasMissed && !needsModerator) return <MissedChangesNotice />
   return acting ? <acting.ActingModeratorNotice /> : <SplitSuggestion />
@@ -64,10 +65,14 @@ function MostImportantNotice(): ReactNode {
 
 function RefusalNotice(): ReactNode {
   const { store } = useBoardLive()
+  const refusal = useBoard(({ refusals }) => refusals[boardPlace])
+  const dismiss = () => store.clearRefusal(boardPlace)
+  // That a part of the page is missing stays true, so that message stays.
+  const message = useExpiringMessage(refusal?.code !== 'unreachable' && refusal, dismiss)
   return (
-    <div className="board-refusal">
+    <div ref={message} className="board-refusal">
       <RefusalMessage place={boardPlace} />
-      <Button size="small" variant="quiet" onClick={() => store.clearRefusal(boardPlace)}>
+      <Button size="small" variant="quiet" onClick={dismiss}>
         {t('OK')}
       </Button>
     </div>

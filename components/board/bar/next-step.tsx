@@ -47,7 +47,7 @@ function topicStepOf(state: BoardState): Step | null {
 }
 
 /** Whether a moderator's discussion has run past the event's end. */
-export function useIsTimeToClose(): boolean {
+function useIsTimeToClose(): boolean {
   const end = useEventEnd(useBoardEvent())
   const hasEnded = useTimeHasCome(end ?? Number.POSITIVE_INFINITY)
   return useBoard((state) => isModerator(state) && state.view.phase === 'discussing') && hasEnded
@@ -56,18 +56,19 @@ export function useIsTimeToClose(): boolean {
 /** The filled button in the bar's corner. After the event's end it closes the board, and going on is the second choice. */
 export function NextStepButton(): ReactNode {
   const step = useBoard(nextStepOf, hasSameJson)
+  const topicStep = useBoard(topicStepOf, hasSameJson)
   const isTimeToClose = useIsTimeToClose()
   return (
     <>
-      {isTimeToClose ? <TopicStepButton variant="secondary" /> : null}
+      <StepButton step={isTimeToClose ? topicStep : null} variant="secondary" />
       <StepButton step={isTimeToClose ? closeStep() : step} variant="primary" />
     </>
   )
 }
 
-/** Start, Next topic or Finish topic. */
-export function TopicStepButton({ variant }: { variant: 'primary' | 'secondary' }): ReactNode {
-  return <StepButton step={useBoard(topicStepOf, hasSameJson)} variant={variant} />
+/** Start, Next topic or Finish topic, for the pop-out, which has no dialogs. */
+export function TopicStepButton(): ReactNode {
+  return <StepButton step={useBoard(topicStepOf, hasSameJson)} variant="primary" />
 }
 
 /** One element for all steps, so that it keeps the focus. */

@@ -1,25 +1,16 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef } from 'react'
+import type { ReactNode } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
-
-const shownMs = 10_000
+import { useExpiringMessage } from './use-expiring-message.ts'
 
 /** Confirms that a topic was added, with a button that jumps to its card, which may be far down the page. */
 export function TopicAddedNotice({ topicId }: { topicId: Id }): ReactNode {
   const { store } = useBoardLive()
-  const message = useRef<HTMLDivElement>(null)
-
-  useEffect(() => {
-    // Keep the message while it is focused or hovered.
-    const timer = setInterval(() => {
-      if (!message.current?.matches(':focus-within, :hover')) store.setAdded(null)
-    }, shownMs)
-    return () => clearInterval(timer)
-  }, [store])
+  const message = useExpiringMessage(topicId, () => store.setAdded(null))
 
   function showTopic(): void {
     document.getElementById(`topic-${topicId}`)?.focus()

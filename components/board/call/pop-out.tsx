@@ -144,7 +144,7 @@ function PopOutControls(): ReactNode {
             <controls.NextSpeakerButton />
           </>
         ) : null}
-        {controls ? <controls.TopicStepButton variant="primary" /> : <RaiseHandButton variant="primary" />}
+        {controls ? <controls.TopicStepButton /> : <RaiseHandButton variant="primary" />}
       </div>
     </>
   )

@@ -3,12 +3,12 @@
 import { type FormEvent, type ReactNode, useId, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { submitOnEnter } from '#components/board/parts/growing-field.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
-import { submitOnEnter } from '#components/board/topics/topic-title-field.tsx'
 import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import { t } from '#lib/translation/t'
 

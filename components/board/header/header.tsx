@@ -86,9 +86,13 @@ function LogoLink(): ReactNode {
   )
 }
 
+function phaseNameOf({ view }: BoardState): string {
+  return view.cancelled ? t('Canceled') : phaseNames()[view.phase]
+}
+
 function Subtitle(): ReactNode {
   const event = useBoardEvent()
-  const phase = useBoard(({ view }) => view.phase)
+  const phaseName = useBoard(phaseNameOf)
   const { practice } = useBoardLive()
   // A browser may spell the day differently from the server.
   const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>
@@ -96,7 +100,7 @@ function Subtitle(): ReactNode {
     <p className="board-subtitle">
       <ConnectionStatus>
         <span className="truncate">
-          <span className="subtitle-phase">{phaseNames()[phase]} · </span>
+          <span className="subtitle-phase">{phaseName} · </span>
           {practice ? t('Simulated people, nothing is saved') : <EventTimeStatus event={event} otherwise={day} />}
         </span>
       </ConnectionStatus>
@@ -108,6 +112,7 @@ const phaseOrder: readonly Phase[] = ['collecting', 'voting', 'discussing', 'clo
 
 function PhasePill(): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
+  const phaseName = useBoard(phaseNameOf)
   const maySwitch = useBoard((state) => (state.view.stage === 'closed' ? mayReopen(state) : isModerator(state)))
   const controls = useRunControls()
   const label = (
@@ -118,7 +123,7 @@ function PhasePill(): ReactNode {
         ))}
       </span>
       <span className="sr-only">{t('Phase of the board')}: </span>
-      {phaseNames()[phase]}
+      {phaseName}
     </>
   )
   return (
@@ -134,18 +139,18 @@ function TimeWithoutCup(): ReactNode {
 }
 
 /** A few people who are here, as far as this page knows. None under the Chatham House Rule. */
-function avatarNamesOf({ view, present, here, me }: BoardState, hereAtFirst: readonly Id[]): string[] {
+function avatarNamesOf({ view, present, me }: BoardState, away: ReadonlySet<Id>): string[] {
   if (view.settings.chathamHouse) return []
 
-  const isHere = (id: Id) => present >= view.people.length || id === me?.id || (here ?? hereAtFirst).includes(id)
+  const isHere = (id: Id) => present >= view.people.length || id === me?.id || !away.has(id)
   const people = view.people.filter(({ id, hidden }) => !hidden && isHere(id))
   return people.slice(0, Math.min(3, present)).map(({ name }) => name)
 }
 
 function PeopleButton(): ReactNode {
   const present = useBoard((state) => state.present)
-  const { hereAtPageTime } = useBoardLive()
-  const names = useBoard((state) => avatarNamesOf(state, hereAtPageTime), haveSameItems)
+  const { awayAtPageTime } = useBoardLive()
+  const names = useBoard((state) => avatarNamesOf(state, awayAtPageTime), haveSameItems)
   const openDialog = useDialog()
   return (
     <button type="button" className="header-button people-button" onClick={() => openDialog({ kind: 'people' })}>

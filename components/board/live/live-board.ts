@@ -16,6 +16,7 @@ import { createCommandOutbox, type Outcome, type PendingCommand } from './comman
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
+import { boardPlace } from './places.ts'
 import { createPressTracker } from './press-tracker.ts'
 import { createServerClock } from './server-clock.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
@@ -49,7 +50,7 @@ const settleDelayMs = 60
 
 /** Creates the browser's side of a live board: store, event stream and command outbox. Nothing runs until `start`. */
 export function createBoardLive(
-  { boardId, now, present, viewer, view, me, meeting, publicly, here = [] }: InitialBoardState,
+  { boardId, now, present, viewer, view, me, meeting, publicly, here }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
@@ -262,6 +263,8 @@ export function createBoardLive(
     const command = commandOf(draft)
     const verdict = predictResult(command)
     store.clearRefusal(place)
+    // What this command has to say replaces the confirmation of a new topic.
+    if (store.get().added && place === boardPlace) store.setAdded(null)
     if (verdict.ok) return confirmNewTopic(command, outbox.add(command, place))
 
     const { code, message } = membership.handleRefusal(verdict.failure)
@@ -335,8 +338,8 @@ export function createBoardLive(
     practice: server.practice,
     /** The server's time when it rendered the page. */
     pageTime: now,
-    /** Who had the board open then. The stream only counts people. */
-    hereAtPageTime: here,
+    /** The participants who didn't have the board open then. The stream only counts who is here. */
+    awayAtPageTime: new Set(view.people.map(({ id }) => id).filter((id) => here && !here.includes(id))),
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,

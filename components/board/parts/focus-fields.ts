@@ -2,12 +2,12 @@ import type { DialogRequest } from './dialog-context.ts'
 
 /** Focuses the card's note field if that is open, else the main one. An iPhone opens its keyboard only during the tap. */
 export function focusNoteField(card?: Element | null): void {
-  const field = card?.querySelector('input') ?? document.querySelector<HTMLElement>('[data-key="line"]')
+  const field = card?.querySelector('textarea') ?? document.querySelector<HTMLElement>('[data-key="line"]')
   // In the place of private notes, this is the button that joins the discussion.
   if (field?.matches('button')) field.click()
 
   field?.focus({ preventScroll: true })
-  field?.scrollIntoView({ block: 'center', behavior: 'instant' })
+  field?.scrollIntoView({ behavior: 'instant' })
 }
 
 /** Leads to a field for a new topic: the one on the page, or else one in a dialog. */
@@ -15,4 +15,9 @@ export function startProposing(openDialog: (dialog: DialogRequest) => void, idea
   const field = document.querySelector<HTMLElement>('[data-key="propose"]')
   if (field) field.focus()
   else openDialog({ kind: 'propose', idea })
+}
+
+/** For `mousedown`: a press on a button leaves the focus in a half-written note, so that its writer can go on typing. */
+export function keepFocusInNote(event: { preventDefault(): void }): void {
+  if (document.activeElement?.matches('textarea[data-key="line"]:not(:placeholder-shown)')) event.preventDefault()
 }

@@ -5,6 +5,7 @@ import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { t, tIn } from '#lib/translation/t'
@@ -83,7 +84,12 @@ export function NameAndAdmissionCodeForm({
   const isMember = store.get().viewer.member !== null
   const errors = (field: Field) => (error?.field === field ? [error.message] : [])
   return (
-    <form ref={form} className="board-join needs-script" noValidate onSubmit={(event) => void send(event)}>
+    <form
+      ref={form}
+      className={cx('board-join needs-script', asksName && asksCode && 'asks-both')}
+      noValidate
+      onSubmit={(event) => void send(event)}
+    >
       <p className="board-join-lead">{isMember ? t('To join, you need the board code or an RSVP.') : lead}</p>
       {asksName ? (
         <TextInput

@@ -7,13 +7,13 @@ const textInputSelector = 'input, textarea, select, [contenteditable]'
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 export const openDialogSelector = 'dialog[open]'
 
-// Not translated: a CSS selector. These fields disappear only because the user sent or closed them.
-const selfClosingSelector = 'dialog, .board-join'
+// Not translated: a CSS selector. No one goes on typing after sending these fields, unless it was a new topic.
+const oneAnswerSelector = 'dialog, .board-join'
 
 /** Creates the listeners that turn one window's key presses into shortcuts, and never what someone is typing. */
 export function createShortcutHandler(page: Document, context: ShortcutContext) {
   /**
-   * The field that the user was in last. If the board moves on and removes it, they may go on typing for a while, so
+   * The field that the user was in last. If it disappears, they may go on typing for a while, so
    * keys stay text until a click, Tab or Esc.
    */
   let lastField: Element | null = null
@@ -45,6 +45,9 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
     if (isEscape || event.key === 'Tab') endTyping()
     if (isEscape && from.matches('[data-key="line"], [data-key="propose"]')) leaveField(from)
 
+    // A space would scroll the page, or press the button that got the focus.
+    if (event.key === ' ' && isTyping(from) && !from.closest(textInputSelector)) event.preventDefault()
+
     const action = findShortcut(event)?.action
     if (!action || event.repeat || event.defaultPrevented) return
     if (isTyping(from) || page.querySelector(openDialogSelector)) return
@@ -64,7 +67,7 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
   /** For both `focusin` and `pointerdown`. Focus elsewhere keeps the field, since the board moves the focus itself. */
   function trackField({ target, type }: Event): void {
     const field = (target as Element).closest(textInputSelector)
-    if (field && !field.closest(selfClosingSelector)) lastField = field
+    if (field && (field.closest('.dialog-propose') || !field.closest(oneAnswerSelector))) lastField = field
     else if (type === 'pointerdown') endTyping()
   }
 

@@ -16,6 +16,7 @@ import {
   thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
+import { keepFocusInNote } from '#components/board/parts/focus-fields.ts'
 import { openDialogSelector } from '#components/board/shortcuts/handle-shortcut.ts'
 import { PeopleDots } from '#components/board/voting/voting-progress.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -109,6 +110,7 @@ export function ThumbButtons({ round, titleId }: { round: RoundView; titleId: st
           aria-pressed={own === value}
           aria-label={tally ? `${accessibleLabel}: ${tally[value]}` : accessibleLabel}
           aria-disabled={open ? undefined : true}
+          onMouseDown={keepFocusInNote}
           onClick={() => vote(value)}
         >
           <span aria-hidden="true" data-count={tally?.[value]}>

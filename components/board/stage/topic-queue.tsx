@@ -15,6 +15,7 @@ import type { TopicsThatFit } from '#lib/board/view/topic-time-estimates'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 import { useEventEnd, useTopicsThatFitBeforeEnd } from './use-event-end.ts'
+import { useTimeHasCome } from './use-server-time.ts'
 
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
 export function TopicQueue(): ReactNode {
@@ -64,6 +65,8 @@ function timeForText({ fits, waiting }: TopicsThatFit): string {
 
 function FinishLine({ until, isFirst }: { until: Instant; isFirst: boolean }): ReactNode {
   const time = formatTime(new Date(until), useBoardEvent().timeZone, useHourCycle())
+  if (useTimeHasCome(until)) return null
+
   return (
     <li className="finish-line fact">
       {isFirst

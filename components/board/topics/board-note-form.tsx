@@ -3,10 +3,11 @@
 import { Pencil, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate, normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -36,9 +37,10 @@ const emptyDraft: LineDraft = { kind: 'note', text: '' }
 /** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
 export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
   const { run, store, boardId } = useBoardLive()
-  const input = useRef<HTMLInputElement>(null)
+  const input = useRef<HTMLTextAreaElement>(null)
   const [draft, setDraft] = useState<LineDraft>(line ?? emptyDraft)
   const [wasFocused, setFocused] = useState(false)
+  const [savedTo, setSavedTo] = useState<{ topicId: Id; shownId: Id } | null>(null)
   const hintId = useId()
 
   const restoreIfEmpty = useCallback((stored: LineDraft) => {
@@ -67,7 +69,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
     storeDraft(next)
   }
 
-  function handleChange({ currentTarget }: FormEvent<HTMLFormElement>): void {
+  function handleInput({ currentTarget }: FormEvent<HTMLFormElement>): void {
     const typed = readBoardNoteForm(currentTarget, targetId)
     const { topicId: _chosen, ...withoutTopic } = typed
     save(typed.text ? typed : withoutTopic)
@@ -92,6 +94,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
 
     if ((await run(noteCommandOf(typed, line), place)).ok) {
       store.announce(t('Note saved.'))
+      setSavedTo({ topicId: typed.topicId, shownId: topicId })
       return onDone?.()
     }
 
@@ -106,18 +109,14 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
       className={cx('line-form needs-script', (isInUse || wasFocused) && 'in-use')}
       onFocus={() => setFocused(true)}
       noValidate
-      onChange={handleChange}
+      onInput={handleInput}
       onSubmit={(event) => void send(event)}
     >
       <div className="line-field">
-        <Icon of={Pencil} size={18} />
-        <input
+        <GrowingField
           ref={input}
           name="text"
-          dir="auto"
-          className="input"
-          autoComplete="off"
-          enterKeyHint="send"
+          text={draft.text}
           data-key={isMain ? 'line' : undefined}
           placeholder={t('Add a note')}
           aria-label={line ? t('Note') : t('Add a note to {title}', { title: target?.title ?? '' })}
@@ -125,6 +124,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
           aria-describedby={hintId}
           defaultValue={line?.text}
         />
+        <Icon of={Pencil} size={18} />
       </div>
       {error ? (
         <p id={hintId} className="refusal">
@@ -136,17 +136,27 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
         <>
           {isMain ? <NoteTopicSelect chosenId={targetId} /> : null}
           <NoteKindSelect kind={draft.kind} />
+          {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
           <SendButton variant="secondary" busy={busy}>
             {line ? t('Save') : t('Add')}
           </SendButton>
-          {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
         </>
-      ) : (
-        // Disabled until the scripts have started, so that Enter can't reload the page.
-        <SendButton hidden busy={false} />
-      )}
+      ) : null}
+      {savedTo?.shownId === topicId && savedTo.topicId !== topicId ? (
+        <SavedElsewhere topicId={savedTo.topicId} />
+      ) : null}
       {error ? null : <NoteVisibilityHint id={hintId} hidden={!isInUse} />}
     </form>
+  )
+}
+
+/** Confirms a note that doesn't appear below the field, since it is on another topic. */
+function SavedElsewhere({ topicId }: { topicId: Id }): ReactNode {
+  const title = useBoard(({ index }) => index.topics.get(topicId)?.title ?? '')
+  return (
+    <p className="fact col-span-full rounded-field bg-yes-soft px-3 py-2">
+      {t('Your note is saved under “{title}”.', { title: bidiIsolate(title) })}
+    </p>
   )
 }
 

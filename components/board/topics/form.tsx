@@ -6,15 +6,16 @@ import type { Refusal } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { isModerator, takesPart } from '#components/board/live/people.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { Button } from '#components/ui/button.tsx'
+import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import { t } from '#lib/translation/t'
 import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
 import { AnonymousCheckbox, TopicDetailsField } from './topic-option-fields.tsx'
-import { TopicTitleField } from './topic-title-field.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 import { emptyTopicDraft, type TopicDraft, useTopicDraft } from './use-topic-draft.ts'
 
@@ -103,15 +104,20 @@ export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props
       onInput={handleInput}
       onSubmit={handleSubmit}
     >
-      <TopicTitleField
-        ref={fields.title}
-        scope={scope}
-        text={draft.title}
-        defaultValue={first.title}
-        errors={errors.title}
-        onFocus={() => offerPopular(true)}
-        onClick={() => offerPopular(true)}
-      />
+      <Field scope={scope} name="title" label={t('What should we talk about?')} errors={errors.title}>
+        {(control) => (
+          <GrowingField
+            {...control}
+            ref={fields.title}
+            text={draft.title}
+            defaultValue={first.title}
+            placeholder={t('A question, or a problem')}
+            data-key={scope === 'page' ? 'propose' : undefined}
+            onFocus={() => offerPopular(true)}
+            onClick={() => offerPopular(true)}
+          />
+        )}
+      </Field>
       {scope === 'page' ? sendButton : null}
       <div className="topic-options">
         <TopicDetailsField

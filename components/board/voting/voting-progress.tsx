@@ -44,10 +44,12 @@ export function PeopleDots({ filled, total }: { filled: number; total: number })
 /** The "I'm done" toggle during voting. Casting the last vote also turns it on. */
 export function DoneVotingButton(): ReactNode {
   const done = useBoard(({ me }) => me?.done === true)
+  // Whoever presses it after their last vote doesn't mean to turn it off.
+  const staysOn = useBoard(({ me }) => me?.votesLeft === 0) && done
   if (!useActionCommand('done')) return null
 
   return (
-    <ActionButton action="done" className="done-button" aria-pressed={done}>
+    <ActionButton action="done" className="done-button" aria-pressed={done} aria-disabled={staysOn}>
       <Icon of={done ? CircleCheck : Check} size={18} />
       <span className="button-word">{t('I’m done')}</span>
     </ActionButton>

@@ -19,7 +19,7 @@ const board = act(discussingTea(), by('ana'), { type: 'add-line', topicId: 'tea'
 const formEvent = { preventDefault: () => undefined, currentTarget: {} }
 
 type NoteProps = ComponentProps<typeof BoardNoteForm>
-type Form = ReactElement<Record<'onChange' | 'onSubmit', (event: object) => void>>
+type Form = ReactElement<Record<'onInput' | 'onSubmit', (event: object) => void>>
 type Typing = { first: NoteProps; later: NoteProps; run: BoardLive['run']; form?: Form }
 
 /** Renders the note form, reports a change of its text, and renders it again with the `later` props. */
@@ -28,7 +28,7 @@ function TypedNote({ typing }: { typing: Typing }): ReactNode {
   useBoardLive().run = typing.run
   typing.form = BoardNoteForm(hasTyped ? typing.later : typing.first) as Form
   if (!hasTyped) {
-    typing.form.props.onChange(formEvent)
+    typing.form.props.onInput(formEvent)
     setTyped(true)
   }
   return typing.form

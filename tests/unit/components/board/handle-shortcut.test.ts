@@ -184,7 +184,7 @@ it('prefers the note field of the focused card', () => {
   const { press, body } = aPage()
   const main = body.add('input', '[data-key="line"]')
   const card = body.add('.topic')
-  const own = card.add('input')
+  const own = card.add('textarea')
   press('l', card)
   expect(own.focus).toHaveBeenCalledOnce()
   expect(main.focus).not.toHaveBeenCalled()
