@@ -1,5 +1,6 @@
 import { type APIRequestContext, type Browser, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { chooseInMenu, openMenu } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
@@ -11,9 +12,9 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const title = 'Why do “retries” make it <b>worse</b>? '.repeat(3).trim()
 
 /** An online event with a running topic, its moderator's page, and the page of the guest Ana. */
-async function aCall(moderator: Page, browser: Browser, baseURL = '') {
+async function aCall(moderator: Page, browser: Browser, baseURL = '', times = {}) {
   await signInAs(moderator, 'organizer')
-  const { id, slug } = await aMeeting('Coffee on a call')
+  const { id, slug } = await aMeeting('Coffee on a call', times)
   const post = async (from: APIRequestContext, body: object, path = 'commands'): Promise<string> => {
     const data = { id: newId(), ...body }
     const response = await from.post(`/api/boards/${id}/${path}`, { data })
@@ -40,21 +41,24 @@ async function aCall(moderator: Page, browser: Browser, baseURL = '') {
 async function popOut(page: Page): Promise<Page> {
   await page.evaluate(() => Object.defineProperty(window, 'documentPictureInPicture', { value: undefined }))
   const opened = page.context().waitForEvent('page')
-  await button(page, 'Pop out').click()
+  await chooseInMenu(page, 'Pop out')
   return opened
 }
 
 test('two people run a topic from their pop-outs, and losing one loses nothing', async ({ page, browser, baseURL }) => {
-  const { ana, moderate, timeboxId } = await aCall(page, browser, baseURL)
-  await expect(ana).toHaveTitle(/^[45]:\d\d · Board: Coffee on a call/)
+  const times = { startsAt: new Date(Date.now() - 600_000), endsAt: new Date(Date.now() + 3_000_000) }
+  const { ana, moderate, timeboxId } = await aCall(page, browser, baseURL, times)
+  await expect(ana).toHaveTitle(/^[45] min · Board: Coffee on a call/)
   const [hers, his] = [await popOut(ana), await popOut(page)]
   await expect(hers.getByRole('heading', { name: title })).toBeVisible()
   await expect(hers.locator('.pop-out')).toHaveCSS('display', 'flex')
+  await expect(his.locator('.stage-note')).toContainText('Ana')
 
   await button(hers, 'Raise hand').click()
   await expect(page).toHaveTitle(/ · 1 hand · /)
+  await expect(his.getByText(/^Raised hands: .?Ana.?$/)).toBeVisible()
   await button(his, 'Next speaker: Ana').click()
-  await expect(hers.getByText('Your turn to speak')).toBeVisible()
+  await expect(hers.getByText('Your turn to speak', { exact: true })).toBeVisible()
   await expect(ana).toHaveTitle(/^Your turn · /)
 
   await moderate({ type: 'end-timebox', timeboxId })
@@ -64,7 +68,9 @@ test('two people run a topic from their pop-outs, and losing one loses nothing',
   await button(hers, 'Thumb down: move on').click()
   await hers.close()
   await expect(button(ana, 'Thumb down: move on')).toHaveAttribute('aria-pressed', 'true')
+  await openMenu(ana)
   await expect(button(ana, 'Pop out')).toBeVisible()
+  await ana.keyboard.press('Escape')
 
   // The last thumb ends a vote that was set to five minutes.
   await button(his, 'Thumb down: move on').click()
@@ -73,9 +79,38 @@ test('two people run a topic from their pop-outs, and losing one loses nothing',
   await expect(ana.getByText(/^Discussing now/)).toBeVisible()
 
   await moderate({ type: 'set-phase', phase: 'closed' })
-  await expect.poll(() => his.isClosed()).toBe(true)
+  await expect(his.getByRole('heading', { name: 'Add your takeaway on the board.' })).toBeVisible()
+  await expect(ana).toHaveTitle(/takeaway.* · Board: /i)
+  await ana.getByLabel('What’s your takeaway?').fill('Add jitter')
+  await button(ana, 'Add takeaway').click()
   await expect(ana).toHaveTitle(/^Board: /)
   await expect(ana.locator('link[rel="icon"][href^="data:"]')).toHaveCount(0)
+})
+
+test('the pop-out speaks the thumb vote, and takes its keys', async ({ page, browser, baseURL }) => {
+  const { ana, moderate, timeboxId } = await aCall(page, browser, baseURL)
+  const hers = await popOut(ana)
+  await expect(hers.getByRole('heading', { name: title })).toBeVisible()
+
+  await moderate({ type: 'end-timebox', timeboxId })
+  await expect(hers.getByRole('status')).toContainText('Vote with your thumb')
+
+  await hers.keyboard.press('1')
+  await expect(button(hers, 'Thumb up: more time')).toHaveAttribute('aria-pressed', 'true')
+  await expect(page.getByText(/^1 of 2 voted/)).toBeVisible()
+})
+
+test('one Undo in the pop-out takes back Next topic', async ({ page, browser, baseURL }) => {
+  const { ana } = await aCall(page, browser, baseURL)
+  const his = await popOut(page)
+  const stage = ana.locator('.stage-note')
+
+  await button(his, 'Next topic').click()
+  await expect(stage).toContainText('Discussing nowClock skew')
+
+  await button(his, /^Undo: .*Clock skew/).click()
+  await expect(stage).toContainText(`Discussing now${title}`)
+  await expect(his.getByRole('heading', { name: title })).toBeVisible()
 })
 
 test('a blocked pop-out says so', async ({ page, browser, baseURL }) => {
@@ -85,32 +120,36 @@ test('a blocked pop-out says so', async ({ page, browser, baseURL }) => {
     Object.defineProperty(window, 'documentPictureInPicture', { value: { requestWindow: refuse } })
     window.open = () => null
   })
-  await button(ana, 'Pop out').click()
+  await chooseInMenu(ana, 'Pop out')
   await expect(ana.locator('.refusal')).toHaveText('Your browser blocked the window. Allow pop-ups for this site.')
 })
 
-test('alerts are offered once, and a moderator shares the wall and the link', async ({ page, browser, baseURL }) => {
-  const { ana, url } = await aCall(page, browser, baseURL)
-  expect(await axeFindings(page)).toEqual([])
-  await button(ana, 'Turn on sound and notifications').click()
-  await expect(ana.getByText(/^Sound (and notifications are|is) on\./)).toBeVisible()
-  await button(page, 'No thanks').click()
-  for (const one of [ana, page]) {
-    await one.reload()
-    await expect(button(one, 'Pop out')).toBeVisible()
-    await expect(one.getByText('Don’t miss a vote')).toHaveCount(0)
-  }
-  await expect(button(ana, 'Turn off sound')).toBeVisible()
-  await expect(ana.getByText('isn’t for sharing')).toHaveCount(0)
+test('the bell turns on alerts with one press, and then opens their settings', async ({ page, browser, baseURL }) => {
+  const { ana } = await aCall(page, browser, baseURL)
+  await expect(ana.getByText('Don’t miss a vote')).toHaveCount(0)
 
-  await expect(page.getByText('This page isn’t for sharing')).toBeVisible()
+  await button(ana, 'Turn on alerts').click()
+  await expect(ana.getByRole('status')).toContainText(/Sound (and notifications are|is) on\./)
+  await expect(ana.getByRole('dialog')).toHaveCount(0)
+
+  await ana.reload()
+  await button(ana, 'Alerts').click()
+  await expect(ana.getByRole('checkbox', { name: 'Sound' })).toBeChecked()
+})
+
+test('a moderator shares the wall and the link', async ({ page, browser, baseURL }) => {
+  const { url } = await aCall(page, browser, baseURL)
+  expect(await axeFindings(page)).toEqual([])
+
+  await button(page, 'Share').click()
+  await expect(page.getByText('Share that tab. This one shows your votes and what’s hidden.')).toBeVisible()
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await button(page, 'Copy link for the chat').click()
+  await button(page, 'Copy link').click()
   await expect(button(page, 'Copied')).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/b\/\w{6}$/)
-  await expect(button(page, 'Copy link for the chat')).toBeVisible()
+  await expect(button(page, 'Copy link')).toBeVisible()
   const wall = page.context().waitForEvent('page')
-  await page.getByRole('link', { name: 'Share this screen' }).click()
+  await page.getByRole('link', { name: 'Open the big screen' }).click()
   await expect(await wall).toHaveURL(`${url}/screen`)
 })
 
@@ -135,23 +174,7 @@ test('someone who is typing a note votes by keyboard, and real thumbs need no vo
   await expect(ana.getByText('Show your thumb')).toBeVisible()
   await expect(button(ana, /^Thumb/)).toHaveCount(0)
   await button(page, 'More time').click()
-  await expect(ana.getByText('2-minute extension')).toBeVisible()
-})
-
-test('the offer of alerts covers nothing in the footer', async ({ page, browser, baseURL }) => {
-  const { ana } = await aCall(page, browser, baseURL)
-  for (const [one, width] of [
-    [page, 1440],
-    [ana, 1440],
-    [ana, 1024],
-  ] as const) {
-    await one.setViewportSize({ width, height: 900 })
-    const offer = await one.locator('.board-offer').boundingBox()
-    const rightEdges = await one
-      .locator('.board-feet :is(a, button)')
-      .evaluateAll((controls) => controls.map((control) => control.getBoundingClientRect().right))
-    expect(Math.max(...rightEdges)).toBeLessThan(offer?.x ?? 0)
-  }
+  await expect(ana.getByText('of 2 minutes')).toBeVisible()
 })
 
 test('the wall stays on the topic that replaced a hidden one', async ({ page, browser, baseURL }) => {

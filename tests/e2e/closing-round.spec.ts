@@ -1,5 +1,6 @@
 import { type APIRequestContext, expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { chooseInMore, choosePhase } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { roomNames, roomTopics } from '#tests/support/full-room'
@@ -43,7 +44,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
 
   await test.step('an early voter is done once voting starts', async () => {
     await moderate({ type: 'set-phase', phase: 'voting' })
-    await expect(page.getByText(/1 of \d+ done voting/).first()).toBeVisible()
+    await expect(page.getByText(/^1 of \d+ done$/)).toBeVisible()
   })
 
   await moderate({ type: 'set-phase', phase: 'discussing' })
@@ -53,7 +54,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
       await moderate({ type: 'add-line', topicId, kind, text: roomTopics[10 + at + nth] })
     await moderate({ type: 'finish-topic', timeboxId })
   }
-  await page.getByRole('button', { name: 'Close…' }).click()
+  await choosePhase(page, 'Close the board…')
   await page.getByRole('button', { name: 'Close board' }).click()
   await expect(field).toBeInViewport()
 
@@ -66,18 +67,18 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await expect(phone.getByRole('listitem').filter({ hasText: 'Test the backups' })).toContainText('You')
     await phone.context().setOffline(false)
     await expect(round.getByRole('listitem')).toContainText(['Test the backups'])
-    await phone.getByRole('button', { name: 'Edit your takeaway' }).click()
+    await chooseInMore(phone, 'Test the backups', 'Edit your takeaway')
     await expect(field).toBeFocused()
     await field.fill('Restore a backup every month')
     await phone.getByRole('button', { name: 'Save takeaway' }).click()
     await expect(round.getByRole('listitem')).toContainText(['Restore a backup every month'])
-    await expect(phone.getByRole('heading', { name: 'Closing round' })).toBeFocused()
+    await expect(phone.getByRole('button', { name: 'More for Restore a backup every month' })).toBeFocused()
   })
 
   await test.step('everyone adds one, and a moderator hides one', async () => {
     for (const [at, from] of others.entries())
       await post(from, { type: 'set-takeaway', text: at === 2 ? 'A rude word' : takeaways[at % takeaways.length] })
-    await round.getByRole('button', { name: 'Hide A rude word' }).click()
+    await chooseInMore(page, 'A rude word', 'Hide A rude word')
     await expect(phone.getByText('Hidden by a moderator')).toBeVisible()
     await expect(round.getByRole('listitem')).toHaveCount(16)
     await phone.getByRole('link', { name: 'rate the hour' }).click()
@@ -109,7 +110,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await expect(page.getByLabel('People who came')).toHaveAccessibleDescription(/we use our own count: 17\./)
     await page.getByRole('button', { name: 'Save and publish' }).click()
     await expect(page.getByText('Published. Everyone can read them now.')).toBeVisible()
-    await phone.getByRole('button', { name: 'Take back' }).click()
+    await chooseInMore(phone, 'Restore a backup every month', 'Take back')
     await expect(field).toHaveValue('')
     await field.fill('A late thought')
     await phone.getByRole('button', { name: 'Add takeaway' }).click()

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { findLibfaketime } from '#tests/commands/testing/clock'
+import { chooseInTimer, choosePhase } from '#tests/support/board-page'
 import { needs, test } from '#tests/support/browser'
 import { Clock } from '#tests/support/evening/clock'
 import { linkLabeled, pressInMail } from '#tests/support/evening/mailbox'
@@ -153,7 +154,8 @@ async function saveSeats() {
   await nina.phone.goto('/')
   await tally.expectOnPage(nina, nina.phone, 'going')
   await press(nina.phone, aboutTopics)
-  await expect(nina.phone).toHaveURL(/\/board#propose$/)
+  await expect(nina.phone).toHaveURL(/\/board$/)
+  await expect(nina.phone.getByLabel('What should we talk about?')).toBeFocused()
   await expectToRead(nina.phone, `Thursday, February ${tonight('18:00').getUTCDate()}`)
   await press(nina.phone, 'Save a seat')
   await askForSeat(nina, nina.phone)
@@ -230,7 +232,7 @@ async function finishVoting() {
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
 
   for (const { laptop } of [nina, ivan, rita])
-    await expect(button(laptop, `Take back your vote for ${retries}`)).toBeVisible()
+    await expect(button(laptop, `Voted. Take back your vote for ${retries}`)).toBeVisible()
   await vote(ivan, ivan.laptop, pagers)
   await vote(nina, nina.laptop, queues)
   await vote(cole, cole.laptop, retries)
@@ -294,9 +296,9 @@ async function voteWithThumbs() {
 
 async function closeBoard() {
   await clock.skipTo(tonight('18:25:30'))
-  await expectToRead(olga.laptop, / extension/)
-  await press(olga.laptop, 'Next topic')
-  await press(olga.laptop, 'Close…')
+  await expectToRead(olga.laptop, 'of 3 minutes')
+  await chooseInTimer(olga.laptop, 'Finish topic')
+  await choosePhase(olga.laptop, 'Close the board…')
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Close board'))
   tally.isOver = true
 

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { bottomBar } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { joinBoardAs } from '#tests/support/guest'
@@ -30,7 +31,7 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
   await joinBoardAs(dialog, 'Gus')
   await expect(dialog).toBeHidden()
   await expect(phone.getByRole('button', { name: 'Take back your vote for Topic 12' })).toBeInViewport()
-  await expect(phone.getByText('2 votes left')).toBeVisible()
+  await expect(phone.getByText('2 votes left', { exact: true })).toBeVisible()
 
   await phone.evaluate(() => scrollTo(0, 0))
   await phone.getByRole('button', { name: 'Propose', exact: true }).click()
@@ -46,22 +47,29 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
   await expect(phone.locator('.vote')).toHaveCount(0)
   const timeboxId = newId()
   await command({ id: timeboxId, type: 'start-topic', topicId: ids[0] })
-  await phone.getByRole('button', { name: 'Turn on sound', exact: true }).click()
-  await expect(phone.getByRole('button', { name: 'Turn off sound' })).toBeVisible()
+  await phone.getByRole('button', { name: 'Turn on alerts' }).click()
+  await expect(phone.getByRole('button', { name: 'Alerts', exact: true })).toBeVisible()
   await phone.reload()
-  await expect(phone.getByRole('button', { name: 'Turn off sound' })).toBeVisible()
+  await expect(phone.getByRole('button', { name: 'Alerts', exact: true })).toBeVisible()
   await command({ type: 'end-timebox', timeboxId })
-  const bar = phone.locator('.hand-bar')
+  await expect(phone.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
+  const bar = bottomBar(phone)
+  await expect(bar.getByRole('button', { name: 'Thumb up: more time' })).toBeHidden()
+  await phone.getByRole('heading', { name: 'Far below' }).scrollIntoViewIfNeeded()
   const top = async (name: string) => (await bar.getByRole('button', { name }).boundingBox())?.y
   await expect(bar.getByRole('button', { name: 'Thumb up: more time' })).toBeVisible()
   expect(await top('Thumb up: more time')).toBeLessThan((await top('Raise hand')) ?? 0)
-  await phone.getByLabel('Add a note to Topic 1').pressSequentially('Half a th')
+
+  await bar.getByRole('button', { name: 'Add a note' }).click()
+  await phone.keyboard.type('Half a th')
   await command({ type: 'finish-topic', timeboxId })
-  const left = phone.getByRole('region', { name: /Your note on .+Topic 1.+ isn’t posted yet/ })
-  await expect(left.getByLabel('Add a note to Topic 1')).toBeFocused()
+  await expect(phone.getByText('The moderator will start this topic.')).toBeVisible()
+  const notes = phone.getByRole('region', { name: 'Notes' })
+  await expect(notes.getByLabel('Add a note to Topic 1', { exact: true })).toBeFocused()
   await phone.keyboard.type('ought')
   await phone.keyboard.press('Enter')
-  await expect(left).toBeHidden()
+  await expect(notes.getByRole('listitem')).toContainText(['Half a thought'])
+  await phone.getByText('Discussed · 1').click()
   await expect(phone.getByText('Notes · 1')).toBeVisible()
   await context.close()
 })

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { bottomBar, choosePhase } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
@@ -21,11 +22,16 @@ test('a guest corrects their name and hands the phone on, and an organizer reope
     await phone.getByRole('button', { name: 'Join', exact: true }).click()
   }
   const dialog = phone.getByRole('dialog')
+  const openNameForm = async (name: string) => {
+    await phone.getByRole('button', { name: /^People on this board/ }).click()
+    await expect(dialog).toContainText(`You’re here as ${name}.`)
+    await dialog.getByRole('button', { name: 'Change name' }).click()
+  }
   const typo = 'Jhon Wolfeschlegelsteinhausenbergerdorff-Featherstonehaugh'
   await phone.goto(`/events/${slug}/board`)
   await join(typo)
 
-  await phone.getByRole('button', { name: `Not ${typo}? Change name` }).click()
+  await openNameForm(typo)
   await dialog.getByLabel('Your name').fill(' ')
   await dialog.getByRole('button', { name: 'Save name' }).click()
   await expect(dialog).toContainText('Enter your name.')
@@ -33,12 +39,13 @@ test('a guest corrects their name and hands the phone on, and an organizer reope
   await dialog.getByLabel('Your name').fill('John')
   await dialog.getByRole('button', { name: 'Save name' }).click()
 
-  await phone.getByRole('button', { name: 'Not John? Change name' }).click()
+  await openNameForm('John')
   await dialog.getByRole('button', { name: 'Join as someone else' }).click()
-  await expect(phone.getByText('Join as a guest')).toBeVisible()
+  await expect(bottomBar(phone).getByLabel('Your name')).toBeVisible()
   await phone.reload()
   await join('Mary')
-  await expect(phone.getByRole('button', { name: 'Not Mary? Change name' })).toBeVisible()
+  await openNameForm('Mary')
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
 
   await signInAs(page, 'organizer')
   await page.request.post(`/api/boards/${id}/commands`, { data: { id: newId(), type: 'set-phase', phase: 'closed' } })
@@ -46,6 +53,6 @@ test('a guest corrects their name and hands the phone on, and an organizer reope
   await expect(page.getByRole('heading', { name: 'This event is over' })).toBeVisible()
   await expect(page.getByText('2 people came')).toBeVisible()
   await page.goto(`/events/${slug}/board`)
-  await page.getByRole('button', { name: 'Reopen the board' }).click()
+  await choosePhase(page, 'Reopen the board')
   await expect(phone.getByRole('button', { name: 'Propose', exact: true })).toBeVisible()
 })

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { choosePhase } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs } from '#tests/support/site'
@@ -18,6 +19,7 @@ test('a moderator hides a topic from everyone but its author, and restores it, a
   }
   await author.getByLabel('Your name').fill('Ada')
   await author.getByRole('button', { name: /^Join/ }).click()
+  await expect(author.getByText('3 votes left')).toBeVisible()
   await author.getByLabel('What should we talk about?').first().fill('A rude word')
   await author.getByRole('button', { name: 'Propose', exact: true }).first().click()
   await expect(reader.getByRole('heading', { name: 'A rude word' })).toBeVisible()
@@ -32,12 +34,11 @@ test('a moderator hides a topic from everyone but its author, and restores it, a
   ).toBeVisible()
   await expect(organizer.getByRole('heading', { name: 'A rude word' })).toBeVisible()
   await more.press('Enter')
-  await organizer.keyboard.press('Tab')
   await organizer.getByRole('button', { name: 'Restore A rude word' }).press('Enter')
   await expect(more, 'the keyboard keeps its place').toBeFocused()
   await expect(reader.getByRole('heading', { name: 'A rude word' })).toBeVisible()
 
-  await organizer.getByRole('button', { name: 'Close…' }).click()
+  await choosePhase(organizer, 'Close the board…')
   await organizer.getByRole('button', { name: 'Close board' }).click()
   await expect(reader.getByRole('heading', { name: 'This board is closed.' })).toBeVisible()
   for (const page of [organizer, reader]) await page.getByText('All topics and notes').click()

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { chooseInMore, choosePhase, openMore } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs } from '#tests/support/site'
@@ -21,19 +22,22 @@ test('someone offers to introduce a topic without a connection, everyone hears o
   await wall.goto(`/events/${slug}/board/screen`)
   for (const one of [page, guest, wall]) await expect(one.locator('.connection.on')).toBeVisible()
 
+  await expect(await openMore(guest, 'Apples')).toBeVisible()
   await guest.context().setOffline(true)
   await guest.getByRole('button', { name: 'Introduce Apples' }).click()
   await expect(guest.getByText('you’ll introduce it')).toBeVisible()
   await guest.context().setOffline(false)
   await expect(page.getByText(/Gus.? will introduce it/)).toBeVisible({ timeout: 30_000 })
+  await expect(await openMore(page, 'Apples')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Introduce Apples' })).toBeHidden()
+  await page.keyboard.press('Escape')
 
-  await page.getByRole('button', { name: 'Discussing' }).click()
+  await choosePhase(page, 'Discussing')
   await expect(wall.getByText('Someone will introduce it.')).toBeVisible()
-  await guest.getByRole('button', { name: 'Don’t introduce Apples' }).click()
+  await chooseInMore(guest, 'Apples', 'Don’t introduce Apples')
   await expect(wall.getByText('Someone will introduce it.')).toBeHidden()
-  await page.getByRole('button', { name: 'Introduce Apples' }).click()
-  await page.getByRole('button', { name: 'Start discussing Apples' }).click()
+  await chooseInMore(page, 'Apples', 'Introduce Apples')
+  await chooseInMore(page, 'Apples', 'Start discussing Apples')
   await expect(guest.getByText(/introduced by .*\w/)).toBeVisible()
   for (const one of [guest, wall]) await one.context().close()
 })

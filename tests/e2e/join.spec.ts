@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import { expect, type Page } from '@playwright/test'
+import { chooseInMenu, openMenu } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { awaitConfirmLink, awaitSeatMail, saveSeatButton } from '#tests/support/guest'
@@ -81,6 +82,25 @@ for (const scripts of [true, false])
     })
   })
 
+for (const answer of ['Turn on sound and notifications', 'No thanks'])
+  test(`the personal link offers alerts no more after “${answer}”`, async ({ page }) => {
+    const event = await aMeeting('A call with alerts', { ...inMinutes(10), joinUrl: room })
+    await page.goto(await comes(page, event.slug))
+    const offer = page.getByText('Don’t miss a vote')
+    await expect(offer).toBeVisible()
+
+    await page.getByRole('button', { name: answer }).click()
+    await expect(offer).toBeHidden()
+    await expect(page.getByText(/^Sound (and notifications are|is) on\./)).toBeVisible({
+      visible: answer !== 'No thanks',
+    })
+
+    await page.reload()
+    await expect(page.getByText('You’re joining as Grace')).toBeVisible()
+    await expect(offer).toHaveCount(0)
+    await move(event.id, -90)
+  })
+
 test('a guest returns to the call from the board, but the next guest of that browser can’t', async ({ page }) => {
   const event = await aMeeting('A call to return to', { ...inMinutes(10), joinUrl: room })
   await page.goto(await comes(page, event.slug))
@@ -93,10 +113,12 @@ test('a guest returns to the call from the board, but the next guest of that bro
     await expect(page).toHaveURL(`/events/${event.slug}/board`)
   }
   const reloaded = page.waitForEvent('load')
+  await page.getByRole('button', { name: /^People on this board/ }).click()
   await page.getByRole('button', { name: 'Change name', exact: true }).click()
   await page.getByRole('button', { name: 'Join as someone else' }).click()
   await reloaded
   await expect(page.locator('.connection.on')).toBeAttached()
+  await expect(await openMenu(page)).toBeVisible()
   await expect(again).toHaveCount(0)
 })
 
@@ -107,9 +129,10 @@ test('someone else with a guest’s link gets the call twice, but never their se
   await page.goto(`/events/${event.slug}`)
   await expect(page.getByText('You’re joining as Grace')).toBeVisible()
 
-  for (const name of ['I’m someone else', 'Join online']) {
+  const asSomeoneElse = () => page.getByRole('button', { name: 'I’m someone else' }).click()
+  for (const openCall of [asSomeoneElse, () => chooseInMenu(page, 'Join online')]) {
     const call = page.context().waitForEvent('page')
-    await page.getByRole('button', { name }).click()
+    await openCall()
     await expect(await call).toHaveURL(room)
     await expect(page).toHaveURL(`/events/${event.slug}/board`)
   }
@@ -126,13 +149,15 @@ test('the board leads a latecomer with a seat to the call, and counts them once 
   const toCall = page.getByRole('link', { name: 'Go to the call' })
   await expect(toCall).toHaveAttribute('href', /^\/j\//)
 
-  await page.getByRole('button', { name: 'Join online' }).click()
+  await chooseInMenu(page, 'Join online')
+  await page.keyboard.press('Escape')
   await expect(page.getByText('You’re here as Grace.')).toBeVisible()
   await expect(toCall).toHaveCount(0)
 
   await page.getByRole('button', { name: 'I’m someone else' }).click()
   await expect(page.getByLabel('Your name')).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Join online' })).toBeVisible()
+  const menu = await openMenu(page)
+  await expect(menu.getByRole('button', { name: 'Join online' })).toBeVisible()
   await move(event.id, -90)
 })
 
@@ -181,7 +206,8 @@ test('a guest who gave a name becomes one person with their seat when they ask t
   await page.goto(`/events/${event.slug}/board`)
   await page.getByLabel('Your name').fill('G.')
   await page.getByRole('button', { name: 'Join', exact: true }).click()
-  await expect(page.getByRole('button', { name: 'Not G.? Change name' })).toBeVisible()
+  await page.getByRole('button', { name: /^People on this board/ }).click()
+  await expect(page.getByText('You’re here as G.')).toBeVisible()
 
   await page.goto(`${seat}?to=event`)
   await expect(page).toHaveURL(`/events/${event.slug}`)

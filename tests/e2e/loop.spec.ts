@@ -1,4 +1,5 @@
 import { type Browser, expect, type Page } from '@playwright/test'
+import { choosePhase, openMore } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
@@ -53,11 +54,11 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(organizer.locator('.connection.on')).toBeVisible()
   await organizer.getByRole('button', { name: 'Start voting' }).click()
   await visitor.getByRole('button', { name: 'Vote for Queues between friends' }).click()
-  await expect(visitor.getByText('2 votes left')).toBeVisible()
+  await expect(visitor.getByText('2 votes left', { exact: true })).toBeVisible()
   await watcher.getByRole('button', { name: 'Vote for Queues between friends' }).click()
   await watcher.getByRole('button', { name: 'Vote for Who owns the clock?' }).click()
   await watcher.getByRole('button', { name: 'Take back your vote for Who owns the clock?' }).click()
-  await expect(watcher.getByText('2 votes left')).toBeVisible()
+  await expect(watcher.getByText('2 votes left', { exact: true })).toBeVisible()
 
   await organizer.getByRole('button', { name: 'Start the discussion' }).click()
   await organizer.getByRole('button', { name: /^Start \(/ }).click()
@@ -70,16 +71,16 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await visitor.getByRole('button', { name: 'Add', exact: true }).click()
   await expect(watcher.locator('.stage-notes').getByText('Bound every queue.')).toBeVisible()
 
-  await expect(watcher.getByRole('heading', { name: 'Another sip?' })).toBeVisible({ timeout: 20_000 })
+  await expect(watcher.getByRole('heading', { name: 'Another 0:05?' })).toBeVisible({ timeout: 20_000 })
   await watcher.getByRole('button', { name: 'Thumb up: more time' }).click()
   await visitor.getByRole('button', { name: 'Thumb down: move on' }).click()
   await expect(organizer.getByText(/2 of \d+ voted/)).toBeVisible()
-  await expect(organizer.locator('.tally').first()).toContainText('1')
+  await expect(organizer.getByRole('button', { name: 'Thumb up: more time: 1' })).toBeVisible()
   await organizer.getByRole('button', { name: /^Add \d/ }).click()
-  await expect(watcher.getByText(/ extension/)).toBeVisible()
-  await organizer.getByRole('button', { name: 'Next topic' }).click()
+  await expect(await openMore(watcher, 'Queues between friends')).toContainText('0:05 extension')
+  await watcher.keyboard.press('Escape')
 
-  await organizer.getByRole('button', { name: /^Start \(/ }).click()
+  await organizer.getByRole('button', { name: 'Next topic' }).click()
   await expect(stage.getByRole('heading', { name: 'Who owns the clock?' })).toBeVisible()
   await organizer.getByRole('button', { name: 'add one minute' }).click()
   await organizer.getByRole('button', { name: 'Pause' }).click()
@@ -92,12 +93,13 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await visitor.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
   await expect(organizer.getByRole('heading', { name: 'For another hour', level: 3 })).toBeVisible()
 
-  await organizer.getByRole('button', { name: 'Close…' }).click()
+  await choosePhase(organizer, 'Close the board…')
   await organizer.getByRole('button', { name: 'Close board' }).click()
-  await expect(watcher.getByRole('heading', { name: 'This board is closed.' })).toBeVisible()
+  await expect(watcher.getByRole('heading', { name: 'What’s your takeaway?' })).toBeVisible()
   await watcher.getByRole('radio', { name: '4 of 5' }).check()
   await expect(organizer.getByText('1 rating so far')).toBeVisible()
   await watcher.getByText('All topics and notes').click()
+  await organizer.getByRole('button', { name: 'Change', exact: true }).click()
   await organizer.getByRole('button', { name: 'Drop For another hour' }).click()
   await expect(watcher.getByText('dropped')).toBeVisible()
   await organizer.getByRole('button', { name: 'Carry over For another hour' }).click()
@@ -125,6 +127,7 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(visitor.locator('.connection.on')).toBeVisible()
   await visitor.getByRole('button', { name: 'Bring back For another hour' }).click()
   await expect(visitor.getByRole('heading', { name: 'For another hour' })).toBeVisible()
-  await expect(visitor.getByRole('link', { name: /notes of Node\.js vs\. Deno 2\.0…/ })).toBeVisible()
+  const sheet = await openMore(visitor, 'For another hour')
+  await expect(sheet.getByRole('link', { name: /notes of Node\.js vs\. Deno 2\.0…/ })).toBeVisible()
   for (const person of [organizer, visitor, watcher]) await person.context().close()
 })

@@ -35,7 +35,7 @@ test('voting early is not the meeting, and open pages follow its start and its c
   }).toPass()
 
   await setPhase('closed')
-  await expect(page.getByRole('heading', { name: 'Closing round' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'What’s your takeaway?' })).toBeVisible()
   await expect(page.getByText('This event hasn’t started yet')).toBeHidden()
   await visitor.clock.fastForward('00:15')
   await expect(liveNow).toBeHidden()

@@ -53,11 +53,11 @@ test('on a phone, a paper leads to its discussion, and from there onto the next 
     await page.getByRole('link', { name: 'Propose again' }).tap()
 
     await page.waitForURL(new RegExp(`/events/${next.slug}/board`))
-    await page.getByLabel('Your name').fill('Rea')
-    await page.getByRole('button', { name: /^Join/ }).tap()
-    const dialog = page.getByRole('dialog', { name: 'Propose a topic' })
-    await expect(dialog.getByLabel('What should we talk about?')).toHaveValue('Queues that never drain')
-    await dialog.getByRole('button', { name: 'Propose', exact: true }).tap()
+    await expect(page.getByLabel('What should we talk about?')).toHaveValue('Queues that never drain')
+    await page.getByRole('button', { name: 'Propose', exact: true }).tap()
+    const dialog = page.getByRole('dialog', { name: 'Join to take part' })
+    await dialog.getByLabel('Your name').fill('Rea')
+    await dialog.getByRole('button', { name: 'Join' }).tap()
     await expect
       .poll(async () => (await request.get(`/api/boards/${next.id}`)).json())
       .toMatchObject({ topics: [{ title: 'Queues that never drain' }] })

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { choosePhase } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { axeFindings } from '#tests/support/looks'
 import { signInAs } from '#tests/support/site'
@@ -13,6 +14,7 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await expect(page.getByText(/^Discussing now/)).toBeVisible()
   const title = (await page.locator('#stage').textContent()) ?? ''
 
+  await press('Share')
   await press('Show the big screen')
   await expect(page.locator('.wall-topic')).toContainText(title)
   await expect(page.locator('.wall')).toHaveCSS('overflow', 'hidden')
@@ -20,12 +22,12 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await expect(page.getByText('Vote on another 1 minute.')).toBeVisible()
   expect(await axeFindings(page)).toEqual([])
   await press('Back to the board')
-  await expect(page.getByRole('button', { name: 'Show the big screen' })).toBeFocused()
+  await expect(page.getByRole('main')).toBeFocused()
   await expect(page.locator('#stage')).toHaveText(title)
 
   await page.getByLabel(`Add a note to ${title}`).fill('Bring more coffee')
   await page.keyboard.press('Enter')
-  await press('Close…')
+  await choosePhase(page, 'Close the board…')
   await press('Close board')
   const notes = page.getByRole('region', { name: 'Your notes are ready.' })
   await expect(notes.getByRole('heading', { name: 'Your notes are ready.' })).toBeInViewport()
@@ -39,7 +41,7 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
 test('the practice board leads an organizer to a new event', async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/practice')
-  await page.getByRole('button', { name: 'Close…' }).click()
+  await choosePhase(page, 'Close the board…')
   await page.getByRole('button', { name: 'Close board' }).click()
   await page.getByRole('link', { name: 'Create an event' }).click()
   await expect(page).toHaveURL('/organize/events/new')

@@ -74,6 +74,7 @@ test('what an organizer edits out stays off the public board, and an action come
     const soon = new Date(Date.now() + 90 * 86_400_000)
     const next = await aMeeting('The one after', { startsAt: soon, endsAt: new Date(+soon + 3_600_000) })
     await outsider.goto(`/events/${next.slug}/board`)
+    await outsider.locator('details', { hasText: action }).locator('summary').click()
     await expect(outsider.getByText(action)).toBeVisible()
     await page.goto('/organize')
     await page.getByRole('button', { name: `Done: ${action}` }).click()
@@ -103,7 +104,7 @@ test('a member who opens a private board learns its rule, and reads its notes on
   await signInAs(page, 'member')
   await page.goto(`/events/${slug}/board`)
   await expect(page.getByText('Chatham House: share what was said')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Propose a topic' })).toBeVisible()
+  await expect(page.getByLabel('What should we talk about?')).toBeVisible()
   await expect(page.getByText(/Post anonymously|shown with names/)).toHaveCount(0)
 
   await moderate({ type: 'set-phase', phase: 'discussing' })

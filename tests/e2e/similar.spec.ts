@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { openMenu } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { signInAs } from '#tests/support/site'
@@ -24,39 +25,40 @@ test('a visitor votes for a similar topic instead, and a double click calls only
   const topicId = newId()
   const title = 'How far do sundials differ?'
   await run(bo, { id: topicId, type: 'propose', title })
-  await run(page, { type: 'set-phase', phase: 'voting' })
   for (const one of [page, phone]) {
     await one.goto(`/events/${slug}/board`)
     await expect(one.locator('.connection.on')).toBeVisible()
   }
 
+  const pageField = page.getByLabel('What should we talk about?')
+  await page.context().setOffline(true)
+  const lookup = page.waitForEvent('requestfailed', (request) => request.url().includes('/similar'))
+  await pageField.fill('sundial differ')
+  await lookup
+  await pageField.press('Tab')
+  await page.context().setOffline(false)
+  await pageField.fill('sundials that differ')
+  await page.getByRole('button', { name: `Vote for this instead: ${title}` }).click()
+  await expect(pageField).toBeFocused()
+  await expect(pageField).toHaveValue('')
+  await expect(page.getByText('2 votes left', { exact: true })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Similar topics' })).toBeHidden()
+
+  await run(page, { type: 'set-phase', phase: 'voting' })
+  await expect(phone.getByRole('heading', { name: 'Pick your 3 favorites' })).toBeVisible()
   await phone.getByRole('button', { name: 'Propose', exact: true }).click()
   const field = phone.getByRole('dialog').getByLabel('What should we talk about?')
   const send = phone.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true })
   const place = await send.boundingBox()
   await field.fill('sundial differ')
-  await expect(phone.getByRole('button', { name: '1 similar below' })).toBeVisible()
+  await expect(phone.getByRole('region', { name: 'Similar topics' })).toBeInViewport()
   expect(await send.boundingBox(), 'nothing moves under the finger').toEqual(place)
   await expect(field).toBeFocused()
   await expect(phone.locator('[aria-live=polite]')).toContainText('1 similar topic.')
   await phone.getByRole('button', { name: `Vote for this instead: ${title}` }).click()
   await expect(phone.getByRole('dialog')).toBeHidden()
-  await expect(phone.getByText('2 votes left')).toBeVisible()
+  await expect(phone.getByText('2 votes left', { exact: true })).toBeVisible()
   await expect(phone.getByRole('button', { name: `Take back your vote for ${title}` })).toBeVisible()
-
-  const side = page.getByLabel('What should we talk about?')
-  await page.context().setOffline(true)
-  const lookup = page.waitForEvent('requestfailed', (request) => request.url().includes('/similar'))
-  await side.fill('sundial differ')
-  await lookup
-  await side.press('Tab')
-  await page.context().setOffline(false)
-  await side.fill('sundials that differ')
-  await page.getByRole('button', { name: `Vote for this instead: ${title}` }).click()
-  await expect(side).toBeFocused()
-  await expect(side).toHaveValue('')
-  await expect(page.getByText('2 votes left')).toBeVisible()
-  await expect(page.getByText('1 similar below')).toBeHidden()
 
   await run(page, { type: 'set-phase', phase: 'discussing' })
   await run(page, { type: 'start-topic', topicId })
@@ -65,6 +67,7 @@ test('a visitor votes for a similar topic instead, and a double click calls only
   await expect(page.getByText('Ana is speaking')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Next speaker: Bo' })).toBeVisible()
 
+  await openMenu(page)
   const files = page.waitForEvent('download')
   await page.getByRole('link', { name: 'CSV' }).click()
   expect((await files).suggestedFilename()).toBe(`${slug}-board.csv`)

@@ -49,9 +49,7 @@ export async function enterCall(device: Page, label: string, callUrl: string): P
 }
 
 export async function propose(device: Page, topic: string): Promise<void> {
-  await press(device, /^Propose( the first topic)?$/)
-  const dialog = device.getByRole('dialog')
-  await dialog.getByLabel('What should we talk about?').fill(topic)
-  await press(dialog, 'Propose')
+  await device.getByLabel('What should we talk about?').fill(topic)
+  await press(device, 'Propose')
   await expect(device.getByRole('heading', { name: topic })).toBeVisible()
 }

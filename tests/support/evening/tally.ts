@@ -11,9 +11,10 @@ const wordings = {
   seats: /(\d+) RSVPs|had a seat\s+(\d+)/gi,
   going: /(\d+) (?:people |person )?going/g,
   here: /(\d+) here|People on this board:\s+(\d+)/g,
-  came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$/gm,
-  votesLeft: /(\d+|No) votes? left/g,
-  doneVoting: /(\d+ of \d+) done voting/g,
+  came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$|minutes? · (\d+) people/gm,
+  // What a screen reader was told after a vote stays in the page, also once the other device has voted.
+  votesLeft: /(?<!Voted\. )(\d+|No) votes? left/g,
+  doneVoting: /(\d+ of \d+) done/g,
   thumbs: /(\d+ of \d+) voted/g,
   ratings: /(\d+) ratings? so far|from (\d+) ratings|out of 5 by (\d+)/g,
   averageRating: /Rated ([\d.]+) out of 5|from \d+ ratings\s+([\d.]+)/g,
