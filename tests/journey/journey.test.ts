@@ -154,10 +154,10 @@ async function holdMeeting({ organizer }: Site, { texts, mark, event }: Journey)
 }
 
 async function addToLibrary({ organizer }: Site, { texts, mark }: Journey): Promise<void> {
-  const { title, resource, name: author, tag, topic, answer } = texts
+  const { title, resource, name: author, tag, topic } = texts
   const paper = { title: resource, kind: 'paper', url: `https://example.org/${mark}`, author, line: mark, tags: [tag] }
   await call(organizer, '/api/organize/resources', paper)
-  const page = { markdown: mark, title, description: mark, author, tags: tag, ideas: topic, sources: answer }
+  const page = { markdown: mark, title, description: mark, author, tags: tag, ideas: topic, sources: resource }
   const more = { kind: 'article', day: '2026-01-08', intent: 'publish' }
   expect(await submit(organizer, paths.organizeEntry('new'), { ...page, ...more })).toContain('done=')
 }
