@@ -115,7 +115,8 @@ it('covers every color in use for text, backgrounds and edges', () => {
     [...names].filter((name) => !tested.includes(name) && !ornaments.includes(name) && !name.includes('radius'))
   // Icons in this color are always next to text.
   expect(strange(used.text, [...first(texts), 'now-edge'])).toEqual([])
-  expect(strange(used.ground, known)).toEqual([])
+  // The café table has a test of its own below.
+  expect(strange(used.ground, [...known, 'table'])).toEqual([])
   expect(strange(used.shape, known)).toEqual([])
   expect(used.text.size).toBeGreaterThan(5)
 })
@@ -144,6 +145,15 @@ describe.each([
       return [...texts.filter(below(4.5)), ...shapes.filter(below(3))].map((pair) => `${accent}: ${pair}`)
     })
     expect(weak).toEqual([])
+  })
+
+  it('keep text on the café table readable with any hue', () => {
+    const css = readFileSync('components/board/stage/stage.css', 'utf8')
+    const [, lightness, chroma] = [...css.matchAll(/from var\(--accent\) ([\d.]+) min\(c, ([\d.]+)\)/g)][theme] ?? []
+    const ratios = Array.from({ length: 360 }, (_, hue) =>
+      contrast(of('ink'), [Number(lightness), Number(chroma), hue]),
+    )
+    expect(Math.min(...ratios)).toBeGreaterThanOrEqual(4.5)
   })
 
   it.each(texts)('have enough contrast for text: %s on %s', (text, ground) => {

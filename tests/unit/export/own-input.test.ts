@@ -14,8 +14,8 @@ it('takes the longest label of a link', () => {
   expect(recordSchemas.events.shape.links.parse(links)).toEqual(links)
 })
 
-it('takes a source that was cut at an emoji', () => {
-  const sources = entryBody.shape.sources.parse(`a${'🎉'.repeat(150)}\na${'🎉'.repeat(150)} https://example.org`)
+it('takes the longest source, which ends in an emoji', () => {
+  const sources = entryBody.shape.sources.parse(`${'🎉'.repeat(100)}\n${'🎉'.repeat(100)} https://example.org`)
   expect(recordSchemas.pages.shape.sources.parse(sources)).toEqual(sources)
 })
 

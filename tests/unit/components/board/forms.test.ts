@@ -3,6 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
+import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
@@ -38,7 +39,7 @@ function TypedNote({ typing }: { typing: Typing }): ReactNode {
 function attachInput(node: ReactNode, field: object): void {
   if (!isValidElement<{ ref: { current: object }; children: ReactNode }>(node)) return
 
-  if (node.type === 'input') node.props.ref.current = field
+  if (node.type === GrowingField) node.props.ref.current = field
   for (const child of [node.props.children].flat()) attachInput(child, field)
 }
 
