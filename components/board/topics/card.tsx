@@ -69,7 +69,7 @@ export const TopicCard = memo(function TopicCard({ topicId, isRow = false, Notes
         {hidden ? <HiddenByModeratorNotice id={topicId} /> : null}
       </div>
       <div className="topic-meta">
-        <TopicByline topic={topic} />
+        {isRow ? <RowVotes topicId={topicId} /> : <TopicByline topic={topic} />}
         <TopicMoreButton topic={topic} />
         {isUndiscussedTopic(topic) ? (
           <VoteButton topicId={topicId} title={title} isUnavailable={hidden === true || status === 'parked'} />
@@ -80,12 +80,21 @@ export const TopicCard = memo(function TopicCard({ topicId, isRow = false, Notes
   )
 })
 
+/** A small sticky note before a row's title, with the number of votes on it. */
+function RowVotes({ topicId }: { topicId: Id }): ReactNode {
+  return (
+    <div className="row-votes">
+      <TopicVotes topicId={topicId} />
+    </div>
+  )
+}
+
 /** A topic's votes, author and other small print. */
 export function TopicByline({ topic }: { topic: TopicView }): ReactNode {
   const facts = useBoard((state) => topicFactsOf(state, topic.id))
   return (
     <div className="topic-byline">
-      <TopicVotes topicId={topic.id} />
+      <TopicVotes topicId={topic.id} hasDots />
       {topic.authorId && !topic.anonymous ? <PersonAvatar id={topic.authorId} /> : null}
       <p>{capitalizeFirst(facts)}</p>
     </div>

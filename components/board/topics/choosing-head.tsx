@@ -19,7 +19,7 @@ import type { CardSize } from './list.tsx'
 export function ChoosingHead({ idea, filter, size }: { idea: string; filter: ReactNode; size: CardSize }): ReactNode {
   const isCollecting = useBoard(({ view }) => view.phase === 'collecting')
   const proposes = useBoard(mayPropose)
-  const title = useBoard(choosingTitleOf)
+  const title = useChoosingTitle(isCollecting)
   const hint = useBoard(choosingHintOf)
   const head = useHeightFromCollecting(isCollecting, size)
 
@@ -78,13 +78,13 @@ function useHeightFromCollecting(isCollecting: boolean, size: CardSize): RefObje
   return ref
 }
 
-function choosingTitleOf({ view }: BoardState): string {
-  if (view.cancelled) return t('Topics')
-  if (view.phase === 'collecting') return t('What should we talk about?')
+function useChoosingTitle(isCollecting: boolean): string {
+  const isCanceled = useBoard(({ view }) => view.cancelled)
+  const count = useBoard(({ view }) => view.settings.votesEach)
+  if (isCanceled) return t('Topics')
+  if (isCollecting) return t('What should we talk about?')
 
-  return t('{count, plural, one {Pick your favorite} other {Pick your # favorites}}', {
-    count: view.settings.votesEach,
-  })
+  return t('{count, plural, one {Pick your favorite} other {Pick your # favorites}}', { count })
 }
 
 function choosingHintOf(state: BoardState): string {

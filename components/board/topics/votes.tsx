@@ -12,7 +12,7 @@ import { t, tIn } from '#lib/translation/t'
 const maxDots = 8
 
 /** Shows a topic's votes, unless they are hidden or there are none. */
-export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
+export function TopicVotes({ topicId, hasDots = false }: { topicId: Id; hasDots?: boolean }): ReactNode {
   const votes = useBoard((state) => state.index.topics.get(topicId)?.votes ?? 0)
   const own = useBoard((state) => ownVoteCount(state, topicId))
   if (votes === 0) return null
@@ -27,7 +27,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   // The dots are one repeated background, so that a vote adds no element.
   const style = { '--dots': votes > maxDots ? 1 : votes } as CSSProperties
   return (
-    <span role="img" aria-label={label} className="vote-count" style={style}>
+    <span role="img" aria-label={label} {...(hasDots && { className: 'vote-count', style })}>
       {votes}
     </span>
   )
