@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { type APIRequestContext, type Browser, chromium, type Page } from '@playwright/test'
 import { root } from '#lib/cli/command/data-folder'
 import { newId } from '#lib/ids'
+import { withDatabase } from '#tests/bench/community'
 import { nextMeeting, type Site } from '#tests/bench/site'
 import { saveManualPicture, takeManualPictures } from '#tests/pictures/manual'
 import { chromiumArgs } from '#tests/support/chromium'
@@ -23,11 +24,14 @@ export async function takePictures(site: Site, executablePath: string): Promise<
     await visitor.goto(site.url + (await visitor.locator('main a[href^="/notes/"]').first().getAttribute('href')))
     const notes = await shoot(visitor, 'notes.png')
 
+    await moveToNow(site, meeting.id)
     const guests: Page[] = []
     for (const [at, name] of ['Ada', 'Barbara', 'Leslie', 'Nancy', 'Jim', 'Edsger'].entries())
       guests.push(await takeSeat(browser, site, meeting.id, `${address}/board`, name, at))
     const moderator = await newPage(browser)
     await beginDiscussion(moderator.request, site, meeting.id)
+    for (const guest of guests.slice(1, 4)) await guest.getByRole('button', { name: 'Raise hand' }).click()
+    await moderator.setViewportSize({ width: 1440, height: 860 })
     await moderator.goto(`${address}/board`)
     await moderator.getByText(`${guests.length + 1} here`).waitFor()
     const board = await shoot(moderator, 'board.png')
@@ -56,6 +60,13 @@ async function shoot(page: Page, name: string): Promise<string> {
   const path = join(folder, name)
   await page.screenshot({ path })
   return path
+}
+
+/** Before its event, a board shows notices that no meeting has. */
+async function moveToNow(site: Site, eventId: string): Promise<void> {
+  const move = `UPDATE "Event" SET "startsAt" = now() - interval '10 minutes', "endsAt" = now() + interval '50 minutes',
+    revision = revision + 1 WHERE id = $1`
+  await withDatabase(site.databaseUrl, (client) => client.query(move, [eventId]))
 }
 
 /** Joins as a guest, votes and stays connected, so that the guest is shown as present. */
