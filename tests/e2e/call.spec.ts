@@ -2,7 +2,7 @@ import { type APIRequestContext, type Browser, expect, type Page } from '@playwr
 import { newId } from '#lib/ids'
 import { chooseInMenu, openMenu } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
+import { aMeeting, postponeMeeting } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { signInAs } from '#tests/support/site'
 
@@ -34,7 +34,7 @@ async function aCall(moderator: Page, browser: Browser, baseURL = '', times = {}
     await page.goto(url)
     await expect(page.locator('.connection.on')).toBeVisible()
   }
-  return { ana, moderate, timeboxId, url }
+  return { id, ana, moderate, timeboxId, url }
 }
 
 /** Opens the pop-out as a plain window, as in a browser without Document Picture-in-Picture. */
@@ -47,7 +47,7 @@ async function popOut(page: Page): Promise<Page> {
 
 test('two people run a topic from their pop-outs, and losing one loses nothing', async ({ page, browser, baseURL }) => {
   const times = { startsAt: new Date(Date.now() - 600_000), endsAt: new Date(Date.now() + 3_000_000) }
-  const { ana, moderate, timeboxId } = await aCall(page, browser, baseURL, times)
+  const { id, ana, moderate, timeboxId } = await aCall(page, browser, baseURL, times)
   await expect(ana).toHaveTitle(/^[45] min · Board: Coffee on a call/)
   const [hers, his] = [await popOut(ana), await popOut(page)]
   await expect(hers.getByRole('heading', { name: title })).toBeVisible()
@@ -85,6 +85,8 @@ test('two people run a topic from their pop-outs, and losing one loses nothing',
   await button(ana, 'Add takeaway').click()
   await expect(ana).toHaveTitle(/^Board: /)
   await expect(ana.locator('link[rel="icon"][href^="data:"]')).toHaveCount(0)
+
+  await postponeMeeting(id)
 })
 
 test('the pop-out speaks the thumb vote, and takes its keys', async ({ page, browser, baseURL }) => {

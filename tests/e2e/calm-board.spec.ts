@@ -2,7 +2,7 @@ import { type APIRequestContext, expect, type Locator, type Page } from '@playwr
 import { newId } from '#lib/ids'
 import { bottomBar, chooseInMenu } from '#tests/support/board-page'
 import { test as base } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
+import { aMeeting, postponeMeeting } from '#tests/support/dump'
 import { roomTopics } from '#tests/support/full-room'
 import { joinBoardAs } from '#tests/support/guest'
 import { signInAs, signInByApi } from '#tests/support/site'
@@ -50,11 +50,15 @@ async function aBoard(request: APIRequestContext, page: Page) {
   /** The board as the server has it, for the page's viewer. */
   const saved = async () => (await page.request.get(`/api/boards/${id}`)).json()
 
-  return { topicId, nextId, moderate, setPhase, discuss, open, saved }
+  return { id, topicId, nextId, moderate, setPhase, discuss, open, saved }
 }
 
 const test = base.extend<{ board: Awaited<ReturnType<typeof aBoard>> }>({
-  board: async ({ request, page }, use) => use(await aBoard(request, page)),
+  board: async ({ request, page }, use) => {
+    const board = await aBoard(request, page)
+    await use(board)
+    await postponeMeeting(board.id)
+  },
 })
 
 const laptop = { width: 1440, height: 900 }

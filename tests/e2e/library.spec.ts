@@ -38,8 +38,6 @@ test('an organizer writes, previews and publishes an entry, and a reader navigat
   )
   await expect(reader.getByRole('link', { name: 'Nothing of the kind' })).toHaveCount(0)
   await reader.getByRole('link', { name: /Propose it/ }).click()
-  await reader.getByLabel('Your name').fill('Rea')
-  await reader.getByRole('button', { name: /^Join/ }).click()
   await expect(reader.getByLabel('What should we talk about?').first()).toHaveValue('Whose clock do we believe?')
 
   await organizer.getByRole('button', { name: 'Save and unpublish' }).click()

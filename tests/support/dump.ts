@@ -24,6 +24,13 @@ export async function cancelMeeting(id: string): Promise<void> {
   await rowsOf(await siteDatabase(), `UPDATE "Event" SET status = 'cancelled' WHERE id = $1`, [id])
 }
 
+/** Gives an event the usual time of `aMeeting`. One that stays underway would be the next event of later tests. */
+export async function postponeMeeting(id: string): Promise<void> {
+  const { startsAt, endsAt } = meetingRow({})
+  const text = 'UPDATE "Event" SET "startsAt" = $2, "endsAt" = $3 WHERE id = $1'
+  await rowsOf(await siteDatabase(), text, [id, startsAt, endsAt])
+}
+
 /** Shortens the next timeboxes of a board. Its Roman votes then end only when the moderator decides. */
 export async function shortenTimeboxes(boardId: string, seconds: number): Promise<void> {
   const text = 'UPDATE "Board" SET ladder = ARRAY[$2, 180], "romanVoteSeconds" = 0, version = version + 1 WHERE id = $1'
