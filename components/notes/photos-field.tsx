@@ -96,6 +96,8 @@ function PhotoDescription({ id, number, alt, onChange }: PhotoDescriptionProps):
     <div className="field w-full">
       <input
         id={id}
+        // Left out of the form's draft, which has the whole list. Restored by its position, it could describe another photo.
+        data-draft=""
         dir="auto"
         aria-label={t('What photo {number} shows', { number })}
         {...(isTooLong && { 'aria-invalid': true, 'aria-describedby': `${id}-error` })}
