@@ -196,11 +196,11 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   await pressInBar('Finish topic')
   await moderator.left('Close the board')
 
+  await shortenTimeboxes(id, 1)
   const topicId = newId()
   const more = { id: topicId, type: 'propose', title: 'Sips by key' }
   expect((await guest.request.post(`/api/boards/${id}/commands`, { data: more })).status()).toBe(200)
-  await shortenTimeboxes(id, 1)
-  await pressInBar(/^Start \(/)
+  await pressInBar('Start (0:01)')
   await expect(said(guest)).toContainText('Time’s up. Another sip?')
   await hands.press('2')
   await expect(guest.getByRole('button', { name: 'Thumb sideways: either is fine' })).toHaveAttribute(
