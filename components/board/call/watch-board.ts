@@ -15,7 +15,7 @@ type Tab = {
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8
 
-/** Whoever has just made the board wait knows that it does. */
+/** These alerts are silent for the person whose own press has just caused them. */
 const silentAfterOwnPress: ReadonlySet<AlertMoment> = new Set([
   'decide',
   'discuss',
