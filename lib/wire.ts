@@ -7,6 +7,7 @@ import { invitedMails } from '#lib/events/changes/mail-to-invitees'
 import { guestMails } from '#lib/events/guests/mail'
 import { queueAnnouncementMails } from '#lib/events/invitations/commands'
 import { announcementMails } from '#lib/events/invitations/mail'
+import { inviteNewSubscriber } from '#lib/events/invitations/new-subscribers'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { messageMails } from '#lib/events/messages/mail'
 import { queueWebhookDeliveries } from '#lib/events/organize/commands-webhooks'
@@ -38,7 +39,7 @@ import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/emai
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/emails/email-requests'
 import { notesMails } from '#lib/notes/emails/mail'
 import { thanksMails } from '#lib/notes/emails/mail-thanks'
-import { teaserMailBlocks } from '#lib/notes/highlights/queries-from-earlier-events'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { finishUnopposedEmailChange } from '#lib/people/account/email-change'
 import { reportMails } from '#lib/people/conduct-reports'
@@ -62,12 +63,12 @@ export const mailTemplates: MailTemplates = {
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
-  ...announcementMails(teaserMailBlocks),
-  ...reminderMails(teaserMailBlocks),
+  ...announcementMails(readTopicTeaser),
+  ...reminderMails(readTopicTeaser),
   ...roleHolderMails,
-  ...organizerMails,
+  ...organizerMails(readTopicTeaser),
   ...eventRoleMails,
-  ...messageMails,
+  ...messageMails(readTopicTeaser),
   ...approvalMails,
   ...seatConfirmationTemplates(buildCarryOverMailBlocks),
   ...notesMails,
@@ -84,6 +85,7 @@ export const workers: Workers = {
   'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
+  'invite-subscriber': ({ subscriptionId }) => inviteNewSubscriber(subscriptionId),
   'send-message': ({ messageId }) => queueMessageMails(messageId),
   'thank-guests': ({ eventId }) => emailNotesToGuests(eventId),
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),

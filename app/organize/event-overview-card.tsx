@@ -7,7 +7,7 @@ import { EventStatusLine } from '#components/events/overview/event-status-line.t
 import { OrganizerNextStep } from '#components/events/overview/organizer-next-step.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { getAnnouncementState } from '#lib/events/invitations/queries'
+import { getAnnouncementState, getInviteeCounts } from '#lib/events/invitations/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
 import { getEvent, type ManagedEvent } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -25,15 +25,15 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   const actor = await currentActor()
   const now = new Date()
   const past = event.overAt <= now
-  const [view, announcement, topics, ratings] = await Promise.all([
+  const [view, announcement, invitees, topics, ratings] = await Promise.all([
     loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
+    getInviteeCounts(actor, event.id),
     getTopicCount(actor, event.id),
     past ? getEventRatings(actor, event.id) : null,
   ])
   if (!view) return children
   const join = event.boardIsClosed ? null : await getJoinOption(actor, view)
-  const invited = announcement && (announcement.state === 'sent' ? announcement.mailed : 0)
   const next = <OrganizerNextStep event={event} edits={mayEditEvents(actor)} now={now} />
   return (
     <Card
@@ -48,7 +48,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
         </p>
       </div>
       <div className="self-start max-sm:col-span-full">
-        <EventStatistics event={view} past={past} invited={invited} topics={topics} ratings={ratings} />
+        <EventStatistics event={view} past={past} invitees={invitees} topics={topics} ratings={ratings} />
       </div>
       {event.status === 'published' ? (
         <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">

@@ -6,6 +6,7 @@ import type { FormState } from '#components/organize/form-state.ts'
 import { cancelScheduledMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
 import { messageBody, messageRef } from '#lib/events/messages/schema'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
@@ -23,7 +24,7 @@ export async function write(_before: FormState, form: FormData): Promise<FormSta
       return redirectToMessage(eventId, id, what, `&${new URLSearchParams({ date: date ?? '', time: time ?? '' })}`)
     },
     stale: async (actor, { eventId, id }, values) => {
-      const theirs = await getMessage(actor, { eventId, id, page: 1 })
+      const theirs = await getMessage(actor, { eventId, id, page: 1 }, readTopicTeaser)
       const saved = theirs.ok ? theirs.value.saved : null
       return { values: { revision: String(saved?.revision ?? values.revision), theirs: saved?.markdown ?? '' } }
     },

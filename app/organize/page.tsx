@@ -14,13 +14,14 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getToDos } from '#lib/events/organize/organizer-to-dos'
+import { getToDos, getTopicToDos } from '#lib/events/organize/organizer-to-dos'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { getHealthProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/action-items/action-items'
 import { getTurnout } from '#lib/notes/feedback/turnout'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions/suggestions'
 import { pageNumber } from '#lib/text'
@@ -44,10 +45,11 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
         page: wanted,
       }),
     )
-  const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
+  const [next, problems, toDos, topicToDos, suggestions, actions, turnout] = await Promise.all([
     getNextEvent(actor).then(async (view) => view && { view, event: await getEventWithGuestCounts(actor, view.id) }),
     getHealthProblems(actor),
     getToDos(actor),
+    getTopicToDos(actor, readTopicTeaser),
     countWaitingSuggestions(actor),
     getOpenActions(actor),
     getTurnout(actor, wanted),
@@ -82,7 +84,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
               </EmptyState>
             </Card>
           )}
-          <ToDoList problems={problems} toDos={toDos} suggestions={suggestions}>
+          <ToDoList problems={problems} toDos={[...toDos, ...topicToDos]} suggestions={suggestions}>
             {actions.length > 0 ? (
               <OpenActionItems
                 actions={actions}

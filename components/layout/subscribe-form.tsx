@@ -33,7 +33,8 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
         <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>{t('Invite me')}</SubmitButton>
       </div>
       <p className="text-fine text-muted">
-        {t('One email per new event. Unsubscribe anytime.')} <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
+        {t('Invitations, and sometimes news. Unsubscribe anytime.')}{' '}
+        <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
       </p>
     </form>
   )

@@ -1,9 +1,10 @@
 /**
- * SQL for the events (`eventIds`) whose invitation to an `email` only reached the local mailbox. It takes the event from
- * the invitation's link, because delivery records are deleted after 30 days.
+ * SQL for the invitations (`eventId`, `email`) that only reached the local mailbox. It takes the event from the link in the
+ * email, because delivery records are deleted after 30 days. An announcement that a mail server took still counts, even if a
+ * later email stayed local.
  */
 export const locallyInvitedSql = `
-  SELECT l."recipient" AS "email", array_agg(DISTINCT link."eventId"::uuid) AS "eventIds"
-    FROM "LocalMail" l LEFT JOIN "OutgoingMail" m ON m."id"::text = l."id",
-         substring(l."text" FROM '/invitation/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})') AS link("eventId")
-   WHERE link."eventId" IS NOT NULL AND (m."id" IS NULL OR m."kind" = 'event-announced') GROUP BY 1`
+  SELECT DISTINCT i."eventId", i."email"
+    FROM "LocalMail" l LEFT JOIN "OutgoingMail" m ON m."id"::text = l."id"
+    JOIN "Invitation" i ON i."email" = l."recipient" AND strpos(l."text", '/invitation/' || i."eventId") > 0
+   WHERE NOT i."announced" OR m."id" IS NULL OR m."kind" = 'event-announced'`

@@ -11,6 +11,7 @@ export type Tasks = {
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }
+  'invite-subscriber': { subscriptionId: string }
   'send-message': { messageId: string }
   'thank-guests': { eventId: string }
   'send-requested-notes': { eventId: string }

@@ -90,14 +90,15 @@ export type MailPayloads = {
   'notes-sent': { requestId: string }
   /**
    * An organizer's message. The recipient is a guest (`rsvpId`), a subscriber (`subscriptionId`), someone chosen by a
-   * tag (`tagged`), the author (`test`), or otherwise a guest of the last event. `published` means that the event was
-   * already published when the email was queued.
+   * tag (`tagged`), an invited person (`unanswered`), the author (`test`), or otherwise a guest of the last event.
+   * `published` means that the event was already published when the email was queued.
    */
   'guest-message': {
     messageId: string
     rsvpId?: string
     subscriptionId?: string
     tagged?: true
+    unanswered?: true
     test?: true
     published?: true
   }

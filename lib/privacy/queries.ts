@@ -59,6 +59,8 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       subscription,
       undeliverable,
     } = byAddress
+    const eventInvitations = await store.readEventInvitations(tx, person.email)
+    const invitedTo = eventInvitations.filter(({ announced }) => announced).map(({ eventId }) => eventId)
     const boards = await store.readBoardParticipations(tx, actor.id)
     const records = await store.readPersonBoardContributions(tx, actor.id)
     const titleOf = visibleTopicTitleFor(actor.id)
@@ -79,6 +81,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       accessTokensYouCreated: accessTokens,
       suggestionsForTheLibrary: suggestions,
       notesAndPagesYouWrote: textVersions,
+      invitationsToEvents: eventInvitations,
       invitationsToModerate: invitations,
       formsSentUnderYourAddress: requests,
       signInMailsAskedFor: signIns,
@@ -105,7 +108,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       requestsForNotes: await store.readNotesRequests(tx, addresses),
       emailsAboutFutureEvents: {
         requests: subscriptionRequests,
-        subscription,
+        subscription: subscription && { ...subscription, invitedTo },
         unsubscribedAt: await findUnsubscribedAt(tx, person.email),
       },
       whatYouWroteAboutOffers: offerMessages,

@@ -222,6 +222,15 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
+      'An invitation to an event, counted from its end: your email address, and whether you said that you can’t make it',
+    ),
+    why: tLater('so you aren’t invited twice, and hear of changes. Only organizers see your answer.'),
+    seconds: 3 * year,
+    table: 'Invitation',
+    since: '(SELECT e."endsAt" FROM "Event" e WHERE e."id" = "Invitation"."eventId")',
+  },
+  {
+    what: tLater(
       'If your account is deleted or you change your email address: when, and a code (a keyed hash) made from the old address, but not the address itself',
     ),
     why: tLater('so importing an old list or export doesn’t bring you back. You can still sign up again yourself.'),

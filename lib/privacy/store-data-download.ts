@@ -110,6 +110,10 @@ export async function readRowsByEmail(tx: Tx, current: string, addresses: readon
   return { requests, signIns, invitations, mails, reports, offers, subscriptionRequests, subscription, undeliverable }
 }
 
+export async function readEventInvitations(tx: Tx, email: string) {
+  return tx.invitation.findMany({ where: { email }, include: { event }, orderBy: { event: { startsAt: 'asc' } } })
+}
+
 export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
   return tx.notesRequest.findMany({
     where: { email: { in: [...addresses] } },

@@ -1,4 +1,4 @@
-import { db, transaction } from '#lib/db/client'
+import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { locallyInvitedSql } from '#lib/db/local-invitations-sql'
 import { mailKindsWith } from '#lib/mail/rules-kind-traits'
@@ -13,16 +13,7 @@ export function markLocalMailUnsent(): Promise<number> {
     async (tx) => {
       await tx.$executeRaw`LOCK TABLE "LocalMail" IN EXCLUSIVE MODE`
       if ((await tx.localMail.count()) === 0) return 0
-      await tx.$executeRaw`
-      UPDATE "Subscription" s SET "invitedTo" = ARRAY(SELECT unnest(s."invitedTo") EXCEPT SELECT unnest(u."eventIds"))
-        FROM (${Prisma.raw(locallyInvitedSql)}) u WHERE u."email" = s."email"`
-      // Counted again rather than subtracted, since some of the invited people may have left.
-      await tx.$executeRaw`
-      UPDATE "Announcement" a SET "mailed" = (SELECT count(*) FROM "Subscription" WHERE a."eventId" = ANY("invitedTo"))
-       WHERE a."eventId" IN (SELECT unnest("eventIds") FROM (${Prisma.raw(locallyInvitedSql)}) u)`
-      await tx.announcement.deleteMany({
-        where: { mailed: 0, finishedAt: { not: null }, event: { overAt: { gt: new Date() } } },
-      })
+      await forgetLocalInvitations(tx)
       // Organizers are told again before an automatic invitation, and get their calendar invites again.
       await tx.event.updateMany({ where: { inviteNoticeAt: { not: null } }, data: { inviteNoticeAt: null } })
       await tx.organizerInvite.updateMany({ where: { eventSequence: { not: null } }, data: { eventSequence: -1 } })
@@ -51,4 +42,16 @@ export function markLocalMailUnsent(): Promise<number> {
     db(),
     { timeout: 120_000 },
   )
+}
+
+async function forgetLocalInvitations(tx: Tx): Promise<void> {
+  await tx.$executeRaw`DELETE FROM "Invitation" WHERE ("eventId", "email") IN (${Prisma.raw(locallyInvitedSql)})`
+
+  // Counted again rather than subtracted, since some of the invited people may have left.
+  await tx.$executeRaw`
+    UPDATE "Announcement" a SET "mailed" = (SELECT count(*) FROM "Invitation" i WHERE i."eventId" = a."eventId" AND i."announced")
+     WHERE EXISTS (SELECT 1 FROM "LocalMail" l WHERE strpos(l."text", '/invitation/' || a."eventId") > 0)`
+  await tx.announcement.deleteMany({
+    where: { mailed: 0, finishedAt: { not: null }, event: { overAt: { gt: new Date() } } },
+  })
 }

@@ -41,9 +41,14 @@ export async function seedSubscribers(
  */
 export async function recordSampleInvitation(tx: Tx, eventId: string, at: Date): Promise<void> {
   if (await tx.announcement.findUnique({ where: { eventId } })) return
-  const { count: mailed } = await tx.subscription.updateMany({
+
+  const subscribers = await tx.subscription.findMany({
     where: { email: { endsWith: `@${sampleGuestDomain}` }, confirmedAt: { lte: at }, endedAt: null },
-    data: { invitedTo: { push: eventId } },
   })
+  const { count: mailed } = await tx.invitation.createMany({
+    data: subscribers.map(({ email }) => ({ eventId, email, announced: true })),
+    skipDuplicates: true,
+  })
+
   if (mailed > 0) await tx.announcement.create({ data: { eventId, mailed, createdAt: at, finishedAt: at } })
 }

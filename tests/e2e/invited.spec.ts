@@ -9,7 +9,8 @@ test('an organizer moves an event, and tells someone who was invited', async ({ 
   const { id } = await aMeeting(`Invited ${newId().slice(0, 6)}`)
   const [email, now, url] = [freshAddress('sue'), new Date(), await siteDatabase()]
   const agreed = { source: 'home', askedAt: now, confirmedAt: now }
-  await rowsOf(url, ...insertion('Subscription', { id: newId(), email, ...agreed, invitedTo: [id] }))
+  await rowsOf(url, ...insertion('Subscription', { id: newId(), email, ...agreed }))
+  await rowsOf(url, ...insertion('Invitation', { eventId: id, email }))
   await rowsOf(url, ...insertion('Announcement', { eventId: id, mailed: 1, finishedAt: now }))
   await signInAs(page, 'organizer')
   await page.goto(`/organize/events/${id}/edit`)

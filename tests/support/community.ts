@@ -255,9 +255,15 @@ async function somePeople({ past, next }: Events) {
   })
   await db().subscription.createMany({
     data: [
-      { ...subscriber('ana'), confirmedFrom: '192.0.2.7', invitedTo: [next.id] },
+      { ...subscriber('ana'), confirmedFrom: '192.0.2.7' },
       { ...subscriber('bo'), endedAt: new Date() },
       { ...subscriber('dee'), endedAt: new Date() },
+    ],
+  })
+  await db().invitation.createMany({
+    data: [
+      { eventId: next.id, email: address('ana'), announced: true },
+      { eventId: next.id, email: address('bo'), declinedAt: fromNow(-day) },
     ],
   })
   await db().subscription.delete({ where: { email: address('dee') } })

@@ -171,7 +171,8 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   ],
   'invitation-changed': async (scene) => {
     const { event, cancelled } = scene.world
-    const { to } = await subscription(scene, { invitedTo: [event.id, cancelled.id] })
+    const { to } = await subscription(scene)
+    for (const { id } of [event, cancelled]) await insert(scene.site, 'Invitation', { eventId: id, email: to })
     return [
       { to, payload: { eventId: event.id, news: 'restored' } },
       { to, payload: { eventId: cancelled.id, news: 'cancelled' } },

@@ -159,6 +159,10 @@ export const sitePages: Readonly<Record<string, Seen>> = {
     by: ['organizer'],
     at: ({ event }) => [paths.organizeAnnounce(event.id)],
   },
+  'organize/events/[id]/send-topics/page.tsx': {
+    by: ['organizer'],
+    at: ({ event }) => [paths.organizeSendTopics(event.id)],
+  },
   'organize/events/[id]/notes/page.tsx': { by: ['organizer'], at: ({ event }) => [paths.organizeNotes(event.id)] },
 }
 

@@ -11,7 +11,7 @@ import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({
   title: t('Invite me to future events'),
-  description: t('One email when we announce a new event.'),
+  description: t('An invitation to each event. Organizers may also send its topics, changes or other news.'),
   alternates: { canonical: paths.subscribe() },
 })
 
@@ -23,7 +23,7 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
     <Page width="narrow">
       <PageHeader
         title={t('Invite me to future events')}
-        lead={t('One email when we announce a new event. That’s all.')}
+        lead={t('An invitation to each event. Organizers may also send its topics, changes or other news.')}
       />
       <Card tone="act" as="section">
         {sent ? (

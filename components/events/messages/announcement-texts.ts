@@ -18,3 +18,9 @@ export function announcementStatusText(announcement: AnnouncementState, timeZone
     ? t('We’ll invite subscribers on {day}.', { day: formatDay(announcement.sendsAt, timeZone) })
     : t('We’ll invite subscribers in a few minutes.')
 }
+
+export const sendTopicsLabel = (count: number): string =>
+  t('Send the topics to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered', { count })
+
+export const acceptTopicsLabel = (count: number): string =>
+  t('Add {count, plural, one {# new topic} other {# new topics}} to the emails', { count })

@@ -60,7 +60,7 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
       </div>
       <p className="text-fine text-muted">
         {t(
-          'No one gets it twice. People who already RSVP’d aren’t included. The email has only the topics that you see above when you save or send it.',
+          'No one gets it twice. People who already answered aren’t included. Saving or sending approves the topics that you see above.',
         )}
       </p>
       {late ? null : (

@@ -8,6 +8,10 @@ export const audienceLabels = perLanguage(
     waitlist: { label: t('People on the waitlist') },
     last: { label: t('People who came last time'), hint: t('Without those who unsubscribed from our emails.') },
     subscribers: { label: t('Subscribers'), hint: t('Everyone who wants to hear about new events.') },
+    unanswered: {
+      label: t('Invited people who haven’t answered'),
+      hint: t('The email then lists the topics that you approved.'),
+    },
   }),
 )
 

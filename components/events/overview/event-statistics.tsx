@@ -19,13 +19,13 @@ const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number 
 type Props = {
   event: Pick<EventView, 'going' | 'capacity' | 'waiting' | 'pools' | 'came'>
   past: boolean
-  /** How many subscribers got the invitation email. Null if the viewer may not see that number. */
-  invited: number | null
+  /** Null if the viewer may not see these numbers. */
+  invitees: { invited: number; declined: number; unanswered: number } | null
   topics: number
   ratings: Ratings | null
 }
 
-export function EventStatistics({ event, past, invited, topics, ratings }: Props): ReactNode {
+export function EventStatistics({ event, past, invitees, topics, ratings }: Props): ReactNode {
   const { going, waiting, pools, came } = event
   const seats: Figure[] = pools
     ? seatModes.map((mode) => [
@@ -37,10 +37,11 @@ export function EventStatistics({ event, past, invited, topics, ratings }: Props
     ? [[t('had a seat'), going], [t('came'), came ?? mutedText(t('not counted'))], ratingStatisticOf(ratings)]
     : [
         ...seats,
+        ...answerStatisticsOf(invitees),
         [t('waitlist'), waiting],
         [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
       ]
-  if (invited !== null) figures.unshift([t('invited'), invited])
+  if (invitees) figures.unshift([t('invited'), invitees.invited])
   return (
     <dl className="flex flex-wrap gap-x-5 gap-y-3 max-sm:justify-between sm:gap-x-10">
       {figures.map(([label, value]) => (
@@ -51,6 +52,15 @@ export function EventStatistics({ event, past, invited, topics, ratings }: Props
       ))}
     </dl>
   )
+}
+
+function answerStatisticsOf(invitees: Props['invitees']): Figure[] {
+  if (!invitees?.invited) return []
+
+  return [
+    [t('can’t make it'), invitees.declined],
+    [t('no answer'), invitees.unanswered],
+  ]
 }
 
 function ratingStatisticOf(ratings: Ratings | null): Figure {

@@ -1,5 +1,6 @@
 import { ChevronRight } from 'lucide'
 import type { ReactNode } from 'react'
+import { acceptTopicsLabel, sendTopicsLabel } from '#components/events/messages/announcement-texts.ts'
 import { FailedHealthChecks } from '#components/health/failed-health-checks.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -21,6 +22,8 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
     t('Email the notes to {count, plural, one {# who asked} other {# who asked}}', { count }),
     paths.organizeNotes(id),
   ],
+  'send-topics': (count, id) => [sendTopicsLabel(count), paths.organizeSendTopics(id)],
+  'accept-topics': (count, id) => [acceptTopicsLabel(count), paths.organizeAnnounce(id)],
   offers: (count) => [t('Answer {count, plural, one {# offer} other {# offers}}', { count }), paths.organizeOffers()],
   reports: (count) => [
     t('Handle {count, plural, one {# report} other {# reports}}', { count }),
@@ -56,7 +59,7 @@ export function ToDoList({ problems, toDos, suggestions, children }: Props): Rea
       {rows.length > 0 ? (
         <ul className="divide-y divide-line">
           {rows.map(([words, href, title]) => (
-            <li key={href}>
+            <li key={words + href}>
               <TextLink href={href} className="title-link flex items-center justify-between gap-4 py-2.5">
                 <span className="min-w-0 font-semibold wrap-anywhere">
                   {words}

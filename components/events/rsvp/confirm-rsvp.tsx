@@ -170,7 +170,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
                 <Checkbox
                   name="subscribe"
                   label={t('Invite me to future events too')}
-                  hint={t('An email when we announce one. Unsubscribe anytime.')}
+                  hint={t('Invitations, and sometimes news. Unsubscribe anytime.')}
                   defaultChecked={draft?.values.subscribe !== 'off'}
                 />
               </>

@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
-import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -14,14 +12,13 @@ import type { JoinOption } from '#lib/events/meeting-links/api'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
+import { InvitationAnswerForms } from './invitation-answer-forms.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
-import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({
   token,
-  invitation: { event, forwarded, name, email, state, closed },
+  invitation,
   board,
   join,
   needsOwnLink,
@@ -39,6 +36,7 @@ export function InvitationCard({
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
 }): ReactNode {
+  const { event, forwarded, name, email, state, closed } = invitation
   if (closed)
     return (
       <Card as="section" className="grid gap-5">
@@ -68,6 +66,7 @@ export function InvitationCard({
           </TextLink>
         )}
       </div>
+      <FormErrors failure={draft?.failure} scope="rsvp" />
       {state ? (
         <>
           <InvitedRsvpStatus state={state} />
@@ -83,26 +82,7 @@ export function InvitationCard({
           )}
         </>
       ) : (
-        <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
-          <FormErrors failure={draft?.failure} scope="rsvp" />
-          <TimeZoneField />
-          {name || forwarded ? null : (
-            <TextInput
-              scope="rsvp"
-              name="name"
-              label={t('Your name')}
-              autoComplete="name"
-              required
-              defaultValue={draft?.values.name}
-              errors={draft?.failure.fields?.name}
-            />
-          )}
-          <ExtraRsvpFields event={event} draft={draft} />
-          <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
-          <div className="flex flex-wrap justify-center gap-2 empty:hidden">
-            <SeatAvailability event={event} />
-          </div>
-        </form>
+        <InvitationAnswerForms token={token} invitation={invitation} draft={draft} />
       )}
     </Card>
   )

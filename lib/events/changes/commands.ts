@@ -4,6 +4,7 @@ import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { clearCheckIns } from '#lib/events/attendance/store'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { lockAnnouncement } from '#lib/events/invitations/store'
+import { clearDeclines } from '#lib/events/invitations/store-invitees'
 import { enqueueSeatRegulars } from '#lib/events/regulars/commands'
 import { setEventOwner } from '#lib/events/roles/store-organizers'
 import { seatSpeakers } from '#lib/events/roles/volunteer-offers'
@@ -107,6 +108,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
     await enqueueJob(tx, 'event-put-off', { eventId })
     await clearCheckIns(tx, eventId)
   }
+  if (plan.clearsDeclines) await clearDeclines(tx, eventId)
   if (place?.isSame) await copyVenue(tx, place.from, place.to)
 
   await setCalendarSequences(

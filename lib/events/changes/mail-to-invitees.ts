@@ -1,25 +1,23 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { rsvpButton } from '#lib/events/invitations/mail'
+import { readInviteeFooter, rsvpButton } from '#lib/events/invitations/mail'
 import {
   eventCard,
   eventMailSubjectOf,
   isOver,
   reviewRsvpRequestButton,
-  subscriberFooter,
   upcomingEventsButton,
 } from '#lib/events/mail-parts/mail'
 import { findEvent } from '#lib/events/store'
 import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/render-html-and-text'
-import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { summarizeChanges } from './rules-change-mail-texts.ts'
-import { listUnansweredInvitees } from './store-dependent-records.ts'
+import { listInviteesWithoutRsvp } from './store-dependent-records.ts'
 
 const openings = perLanguage(
   () =>
@@ -35,12 +33,13 @@ type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string
 
 /** The RSVP button and footer of an email to an invited person. Null if they weren't invited, or have answered. */
 export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
-  const [invitee] = await listUnansweredInvitees(db(), event.id, to)
-  if (!invitee) return null
+  const [invitee] = await listInviteesWithoutRsvp(db(), event.id, to)
+  if (!invitee || invitee.hasDeclined) return null
   if (invitee.askedFrom !== null)
     return { button: reviewRsvpRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
-  const { block, headers } = subscriberFooter(makeUnsubscribeToken(invitee.id))
-  return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberEmailFooter(invitee.id), headers }
+
+  const { why, block, headers } = await readInviteeFooter(invitee)
+  return { button: rsvpButton(event, invitee), last: [block], why, headers }
 }
 
 /** Tells an invitee about a change, unless they have since answered or unsubscribed, or the email is out of date. */

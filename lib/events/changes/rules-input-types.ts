@@ -10,10 +10,17 @@ export type Guest = Rsvp & { person: { email: string } }
 export type RoleHolder = { email: string; role: EventRole }
 
 /**
- * Someone who was invited and has not answered. For a subscriber, `id` is the subscription's. For an imported guest, it
- * is the RSVP request's, and `askedFrom` names the source of the imported list.
+ * Someone who was invited and has no RSVP. `id` is their subscription's, or else their own. For an imported guest, it is the
+ * RSVP request's, and `askedFrom` names the source of the imported list.
  */
-export type Invitee = { id: string; email: string; name: string | null; askedFrom: string | null }
+export type Invitee = {
+  id: string
+  email: string
+  name: string | null
+  askedFrom: string | null
+  isSubscriber: boolean
+  hasDeclined: boolean
+}
 
 /**
  * A kind of record that depends on an event: `invitations` (sent ones), `writing` (topics or notes), or `people` (any

@@ -57,6 +57,8 @@ export type Consequences = {
   seats: SeatChanges
   /** Whether the event is postponed after people arrived, which resets its attendance. */
   clearsAttendance: boolean
+  /** Whether every “Can’t make it” lapses, because it was about another start. */
+  clearsDeclines: boolean
   /** Whether the change publishes or restores an upcoming event. The regulars of its series then get their seats. */
   becomesOpen: boolean
   /** Reminders that were already sent, and will be sent again before the new date. */
@@ -104,6 +106,8 @@ export function eventAsGuestsLastSawIt(event: EventVersion): NotifiedFields {
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
 
+const hasNewStart = (before: EventVersion, after: EventVersion): boolean => +before.startsAt !== +after.startsAt
+
 /** The kind of change that emails and webhooks report. */
 type ChangeKind = 'published' | 'changed' | 'cancelled' | 'restored'
 
@@ -128,7 +132,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const isUpcoming = after.status === 'published' && now < after.overAt
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
-  const isMoved = +before.startsAt !== +after.startsAt
+  const isMoved = hasNewStart(before, after)
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]
@@ -153,6 +157,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     ...notified,
     seats,
     clearsAttendance,
+    clearsDeclines: isMoved,
     becomesOpen: opens,
     reminders:
       isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
@@ -190,7 +195,9 @@ function changeMailsAndInviteesOf(
   )
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
-  const invited = situation.invited.filter(({ email }) => !covered.has(email))
+  const invited = situation.invited.filter(
+    ({ email, hasDeclined }) => !covered.has(email) && (!hasDeclined || hasNewStart(before, after)),
+  )
   // Invitees don't get the organizer's note: it is written for guests, and may contain a door code.
   const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }
   const toInvited = (input.emailInvited ? invited : []).map(

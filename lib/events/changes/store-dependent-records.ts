@@ -1,15 +1,15 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { inviteesSql } from '#lib/events/invitations/store-invitees'
 import type { Dependency, Invitee } from './rules-input-types.ts'
 
-/** SQL for an event's sent messages to subscribers. They contain an RSVP button, so they count as invitations. */
-const messagesToSubscribers = (eventId: Prisma.Sql) =>
-  Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
-
-/** SQL for imported guests who were asked by email (`m`) to confirm their RSVP, and haven't. They count as invited. */
+/**
+ * SQL for imported guests who were asked by email (`m`) to confirm their RSVP, and haven't. They count as invited, but have
+ * no `Invitation`: they agreed to nothing, so their address is kept only as long as the request.
+ */
 const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
-     AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
+     AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL AND m."failedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
 /**
@@ -23,9 +23,9 @@ export async function readDependentRecordKinds(
   const rows = await tx.$queryRaw<{ id: string; ties: Dependency[] }[]>`
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND (
-           EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND (a."mailed" > 0 OR a."finishedAt" IS NULL))
-        OR EXISTS (SELECT 1 FROM ${invitedImportedGuests(Prisma.sql`e."id"`)})
-        OR EXISTS (SELECT 1 FROM ${messagesToSubscribers(Prisma.sql`e."id"`)})) THEN 'invitations' END,
+           EXISTS (SELECT 1 FROM "Invitation" i WHERE i."eventId" = e."id")
+        OR EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND a."finishedAt" IS NULL)
+        OR EXISTS (SELECT 1 FROM ${invitedImportedGuests(Prisma.sql`e."id"`)})) THEN 'invitations' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Topic" t WHERE t."boardId" = e."id")
         OR EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id") THEN 'writing' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE r."eventId" = e."id"
@@ -43,21 +43,20 @@ export async function readDependentRecordKinds(
 }
 
 /**
- * The people who were invited to an event and have not answered, except unsubscribed and blocked ones. Someone invited
- * both as a subscriber and as an imported guest is listed as a subscriber. `only` limits the result to one email
- * address.
+ * The people who were invited to an event and have no RSVP, except unsubscribed and blocked ones. An `Invitation` takes
+ * precedence over an imported guest's request. `only` limits the result to one email address.
  */
-export async function listUnansweredInvitees(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
+export async function listInviteesWithoutRsvp(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`
   return tx.$queryRaw`
-    SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom"
+    SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom", i."isSubscriber", i."hasDeclined"
       FROM (
         SELECT DISTINCT ON ("email") * FROM (
-          SELECT s."id", s."email", s."name", NULL AS "askedFrom" FROM "Subscription" s
-           WHERE s."endedAt" IS NULL AND (${event} = ANY(s."invitedTo") OR s."confirmedAt" <= (
-             SELECT max(coalesce(g."finishedAt", 'infinity')) FROM ${messagesToSubscribers(event)}))
+          SELECT v."id", v."email", v."name", NULL AS "askedFrom", v."isSubscriber", v."answer" = 'declined' AS "hasDeclined"
+            FROM ${inviteesSql(eventId)} v
           UNION ALL
-          SELECT q."id", q."email", q."name", m."payload"->>'source' FROM ${invitedImportedGuests(event)} AND NOT has_unsubscribed(q."email")
+          SELECT q."id", q."email", q."name", m."payload"->>'source', false, false
+            FROM ${invitedImportedGuests(event)} AND NOT has_unsubscribed(q."email")
         ) invitation ${only ? Prisma.sql`WHERE "email" = ${only}` : Prisma.empty} ORDER BY "email", "askedFrom" NULLS FIRST
       ) i LEFT JOIN "Person" p ON p."email" = i."email"
      WHERE p."removedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${event} AND r."personId" = p."id")

@@ -9,7 +9,7 @@ import { listModeratorEmails } from '#lib/events/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-input-types.ts'
-import { listUnansweredInvitees, readDependentRecordKinds } from './store-dependent-records.ts'
+import { listInviteesWithoutRsvp, readDependentRecordKinds } from './store-dependent-records.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
@@ -43,7 +43,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     messages,
     guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listAllRoleHolders(tx, eventId),
-    invited: removal ? [] : await listUnansweredInvitees(tx, eventId),
+    invited: removal ? [] : await listInviteesWithoutRsvp(tx, eventId),
     dependencies: (removal && (await readDependentRecordKinds(tx, [eventId])).get(eventId)) ?? [],
   }
 }

@@ -4,7 +4,7 @@ import { operation } from '#lib/http/handler/api-operation'
 import { mailPreview } from '#lib/mail/schema'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
-import { announcementBody, invitationBody } from './schema.ts'
+import { announcementBody, declineBody, invitationBody } from './schema.ts'
 
 const count = z.int().min(0)
 const preview = { email: mailPreview, topics: z.string() }
@@ -14,7 +14,7 @@ export const readAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many have subscribed since it was sent. `topics` stands for the topics in the email: send it back to include them.',
+    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many newer subscribers haven’t got it, such as imported ones. `topics` stands for the topics in the email: send it back to include them.',
   byToken: true,
   params: eventParams,
   answers: {
@@ -49,7 +49,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. It shows only the topics of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites newer subscribers who haven’t got it. `note`, in Markdown, opens the email. It shows only topics from published notes, and those of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
   byToken: true,
   params: eventParams,
   body: announcementBody,
@@ -79,6 +79,25 @@ export const answerInvitation = operation({
     403: ['removed'],
     404: ['bad-link', 'no-such-event'],
     409: ['event-cancelled', 'event-over', 'rsvps-closed'],
+  },
+})
+
+export const declineInvitation = operation({
+  method: 'POST',
+  path: '/api/invitations/{token}/decline',
+  tag: 'events',
+  access: 'link-holders',
+  summary:
+    'Says that an invited person can’t make it, or takes that back. They get no more emails about the event, except that subscribers get its notes. The answer lapses when the start changes, and never changes an RSVP.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: declineBody,
+  examples: [{ action: 'decline' }, { action: 'undo' }],
+  answers: { 200: z.strictObject({}) },
+  refusals: {
+    403: ['removed', 'not-yours'],
+    404: ['bad-link', 'no-such-event'],
+    409: ['event-cancelled', 'event-over', 'event-moved', 'has-rsvp'],
   },
 })
 

@@ -18,9 +18,10 @@ import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subs
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
-import { type Recipient, shouldReceiveAnnouncement } from './store.ts'
+import { shouldReceiveAnnouncement } from './store.ts'
+import { hasDeclined, type Invitee, type Recipient, recordInvitation } from './store-invitees.ts'
+import { readMailTopics } from './topics.ts'
 
 const rsvpButtonLabel = (event: Event) => (event.approves ? t('Ask for a seat') : t('Save my seat'))
 
@@ -30,12 +31,34 @@ export function rsvpButton(event: Event, recipient: Recipient | null): { link: M
   return { link: { label: rsvpButtonLabel(event), url } }
 }
 
-/** The RSVP button for a guest of an earlier event, who need not be a subscriber. Null if they have an RSVP, unsubscribed, or RSVPs are closed. */
-export async function readRsvpButtonForGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
-  const hasRsvp = (await tx.rsvp.count({ where: { eventId: event.id, personId: guest.id } })) > 0
-  return hasRsvp || (await hasUnsubscribed(tx, guest.email)) || !checkRsvpDeadline(event, new Date()).ok
-    ? null
-    : rsvpButton(event, guest)
+/** The line below the RSVP button. Both lead to the invitation's page, which has both answers. */
+export function declineLine(event: Event, recipient: Recipient | null): MailBlock {
+  const { url } = rsvpButton(event, recipient).link
+  return { text: t('Can’t make it?'), links: [{ label: t('Let us know'), url }] }
+}
+
+/**
+ * Records that a guest of an earlier event is invited, and returns their RSVP button. They need not be a subscriber. Null
+ * if they have answered or unsubscribed, or RSVPs are closed.
+ */
+export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
+  if (!checkRsvpDeadline(event, new Date()).ok || (await hasUnsubscribed(tx, guest.email))) return null
+  if ((await findRsvp(tx, event.id, guest.id)) || (await hasDeclined(tx, event.id, guest.email))) return null
+
+  await recordInvitation(tx, event.id, guest)
+  return rsvpButton(event, guest)
+}
+
+/** Why an invited person gets an email, and how they unsubscribe. */
+export async function readInviteeFooter({
+  id,
+  isSubscriber,
+}: Pick<Invitee, 'id' | 'isSubscriber'>): Promise<ReturnType<typeof subscriberFooter>> {
+  const why = isSubscriber
+    ? await getSubscriberEmailFooter(id)
+    : t('You got this email because we invited you after an earlier event.')
+
+  return { ...subscriberFooter(makeUnsubscribeToken(id)), why }
 }
 
 /**
@@ -59,12 +82,12 @@ function organizerNoteBlock(note: string): MailBlock {
 }
 
 /** The parts of an invitation that differ between recipients. */
-type PersonalParts = { subject: string; button: MailBlock; last: MailBlock; why: string }
+type PersonalParts = { subject: string; answers: MailBlock[]; last: MailBlock; why: string }
 
 async function renderInvitation(
   event: Event,
   teaser: MailBlock[],
-  { subject, button, last, why }: PersonalParts,
+  { subject, answers, last, why }: PersonalParts,
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
@@ -78,7 +101,7 @@ async function renderInvitation(
     [
       ...(event.inviteNote ? [organizerNoteBlock(event.inviteNote)] : []),
       await eventCard(event, site, false),
-      button,
+      ...answers,
       ...(event.summary
         ? [{ markdown: withEventIdInWikiLinks(event.summaryTree as unknown as Root, event.id), siteUrl }]
         : []),
@@ -103,7 +126,7 @@ export async function announcementMail(
   const { why, block, headers } = subscriberFooter(recipient ? makeUnsubscribeToken(recipient.id) : 'preview')
   const mail = await renderInvitation(event, teaser, {
     subject: t('You’re invited'),
-    button: rsvpButton(event, recipient),
+    answers: [rsvpButton(event, recipient), declineLine(event, recipient)],
     last: block,
     why: recipient ? await getSubscriberEmailFooter(recipient.id) : why,
   })
@@ -114,22 +137,24 @@ export async function announcementMail(
 function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return renderInvitation(event, teaser, {
     subject: t('[Test] You’re invited'),
-    button: { link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } },
+    answers: [{ link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } }],
     last: { small: t('This is a test. Each subscriber gets a personal button, and a link to unsubscribe.') },
     why: organizerFooter(),
   })
 }
 
-/** This template sends nothing if the subscriber has since unsubscribed or RSVP’d, or the event is canceled. */
+/** This template sends nothing if the subscriber has since unsubscribed or answered, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
-    if (!subscriptionId) return testAnnouncementMail(event, await readPreviewedTopicMailBlocks(event, teaser))
-    const recipient = { id: subscriptionId, email: to }
-    return (await shouldReceiveAnnouncement(eventId, recipient))
-      ? announcementMail(event, recipient, await readPreviewedTopicMailBlocks(event, teaser))
-      : null
+
+    const recipient = subscriptionId ? { id: subscriptionId, email: to } : null
+    if (recipient && !(await shouldReceiveAnnouncement(eventId, recipient))) return null
+
+    const { blocks, lastTime } = await readMailTopics(event, teaser)
+    const content = [...blocks, ...lastTime]
+    return recipient ? announcementMail(event, recipient, content) : testAnnouncementMail(event, content)
   },
 })
 

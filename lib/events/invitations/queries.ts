@@ -10,9 +10,10 @@ import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { announcementMail } from './mail.ts'
-import { previewAnnouncementTopics, readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
 import { countAnnouncementRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
+import { countInvitees, type Invitee, type InviteeCounts, listInvitees } from './store-invitees.ts'
+import { readMailTopics } from './topics.ts'
 
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
@@ -50,9 +51,51 @@ export async function getAnnouncement(
   const event = isId(id) ? await findEvent(id) : null
   const announcement = event && (await getAnnouncementState(actor, event))
   if (!event || !announcement) return noSuchEvent()
+
+  const { blocks, lastTime, preview } = await readMailTopics(event, teaser)
   const isDone = announcement.state === 'sent' && announcement.late === 0
-  const { blocks, topics } = isDone
-    ? { blocks: await readPreviewedTopicMailBlocks(event, teaser), topics: event.inviteTopics }
-    : await previewAnnouncementTopics(event, teaser)
-  return ok({ event, announcement, mail: await announcementMail(event, null, blocks), topics })
+  const shown = isDone ? { blocks, hashes: event.inviteTopics } : preview
+
+  const mail = await announcementMail(event, null, [...shown.blocks, ...lastTime])
+  return ok({ event, announcement, mail, topics: shown.hashes })
+}
+
+export type TopicsToAccept = { newTitles: string[]; hashes: string }
+
+/** The topics that emails leave out until an organizer accepts them. Null if there are none, and for everyone else. */
+export async function getTopicsToAccept(actor: Actor, id: string, teaser: TopicTeaser): Promise<TopicsToAccept | null> {
+  const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
+  if (event?.status !== 'published' || event.startsAt <= new Date()) return null
+
+  const { newTitles, hashes } = (await readMailTopics(event, teaser)).preview
+  return newTitles.length > 0 ? { newTitles, hashes } : null
+}
+
+/** How many people were invited, and what those without an RSVP said. Null for everyone but organizers. */
+export async function getInviteeCounts(actor: Actor, eventId: string): Promise<InviteeCounts | null> {
+  return mayEditEvents(actor) ? countInvitees(db(), eventId) : null
+}
+
+const maxListedInvitees = 200
+
+/** `people` has only the first of a large group. */
+export type InviteeGroup = {
+  answer: 'declined' | 'unanswered'
+  count: number
+  people: Pick<Invitee, 'name' | 'email'>[]
+}
+
+/** Who can't make it, and who hasn't answered. Leaves out empty groups. Empty for everyone but organizers. */
+export async function getInviteeGroups(actor: Actor, eventId: string): Promise<InviteeGroup[]> {
+  const counts = await getInviteeCounts(actor, eventId)
+  if (!counts) return []
+
+  const answers = (['declined', 'unanswered'] as const).filter((answer) => counts[answer] > 0)
+  return Promise.all(
+    answers.map(async (answer) => ({
+      answer,
+      count: counts[answer],
+      people: await listInvitees(db(), eventId, answer, maxListedInvitees),
+    })),
+  )
 }

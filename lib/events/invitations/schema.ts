@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { answers, seatChoiceFields } from '#lib/events/schema'
-import { clearable, label, optional, prose } from '#lib/text'
+import { clearable, id, label, optional, prose } from '#lib/text'
 import { t, tField, tLater } from '#lib/translation/t'
 
 const daysError = () => t('Enter a number of days from 1 to 90.')
@@ -16,15 +16,16 @@ export const inviteDays = clearable(
   'How many days before an event subscribers are invited. Blank or null turns that off. If omitted, the saved value stays.',
 )
 
+const topicHashes = z.string().regex(/^[\da-f.]{0,200}$/, { error: tLater('Reload the preview, and try again.') })
+
+/** An event's id, with the topics that an organizer was shown. */
+export const shownTopicsBody = z.object({ id, topics: topicHashes })
+
 export const announcementBody = z.object({
   action: z.enum(['send', 'send-late', 'save', 'try', 'hold', 'resume']),
   note: prose(tField('The note'), 1000).optional(),
   inviteDays,
-  topics: z
-    .string()
-    .regex(/^[\da-f.]{0,200}$/, { error: tLater('Reload the preview, and try again.') })
-    .optional()
-    .describe('The `topics` value of the preview. If omitted, the saved value stays.'),
+  topics: topicHashes.optional().describe('The `topics` value of the preview. If omitted, the saved value stays.'),
 })
 export type AnnouncementAction = z.output<typeof announcementBody>
 
@@ -35,3 +36,11 @@ export const invitationBody = z.object({
   timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
 })
 export type InvitationInput = z.output<typeof invitationBody>
+
+export const declineBody = z.object({
+  action: z.enum(['decline', 'undo']),
+  startsAt: optional(z.iso.datetime()).describe(
+    'The start that the person saw. If the event has moved since, nothing is saved.',
+  ),
+})
+export type DeclineInput = z.output<typeof declineBody>

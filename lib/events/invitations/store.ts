@@ -1,18 +1,19 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
+import type { Recipient } from './store-invitees.ts'
 
-/** Who gets an invitation. `id` is a subscription's id, or a person's id for the RSVP button in a thank-you email. */
-export type Recipient = { id: string; email: string }
-
-// SQL for the active subscribers without an RSVP. Anyone with one, even a canceled one, already knows about the event.
+/**
+ * SQL for the active subscribers who haven't answered. Anyone with an RSVP, even a canceled one, already knows about the
+ * event. `i` is their invitation, if they have one.
+ */
 const recipientsOf = (eventId: string) => Prisma.sql`
-  "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (
+  "Subscription" s LEFT JOIN "Invitation" i ON i."eventId" = ${eventId}::uuid AND i."email" = s."email"
+   WHERE s."endedAt" IS NULL AND i."declinedAt" IS NULL AND NOT EXISTS (
     SELECT 1 FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
      WHERE p."email" = s."email" AND r."eventId" = ${eventId}::uuid)`
 
-const uninvitedRecipientsOf = (eventId: string) =>
-  Prisma.sql`${recipientsOf(eventId)} AND NOT ${eventId}::uuid = ANY(s."invitedTo")`
+const uninvitedRecipientsOf = (eventId: string) => Prisma.sql`${recipientsOf(eventId)} AND i."announced" IS NOT TRUE`
 
 export async function countAnnouncementRecipients(tx: Tx, eventId: string): Promise<number> {
   const rows = await tx.$queryRaw<
@@ -29,9 +30,24 @@ export async function markNextRecipientsInvited(
   limit: number,
 ): Promise<Recipient[]> {
   const rest = after === null ? Prisma.empty : Prisma.sql`AND s."id" > ${after}::uuid`
-  return tx.$queryRaw<Recipient[]>`
-    WITH batch AS (SELECT s."id", s."email" FROM ${uninvitedRecipientsOf(eventId)} ${rest} ORDER BY s."id" LIMIT ${limit} FOR NO KEY UPDATE),
-      marked AS (UPDATE "Subscription" SET "invitedTo" = "invitedTo" || ${eventId}::uuid WHERE "id" IN (SELECT "id" FROM batch))
+  return markAnnounced(tx, eventId, Prisma.sql`${rest} ORDER BY s."id" LIMIT ${limit}`)
+}
+
+/** Marks one subscriber as invited. Null if they have answered, or some email has invited them already. */
+export async function markSubscriberInvited(tx: Tx, eventId: string, id: string): Promise<Recipient | null> {
+  const [recipient] = await markAnnounced(tx, eventId, Prisma.sql`AND s."id" = ${id}::uuid AND i."email" IS NULL`)
+  if (!recipient) return null
+
+  await tx.announcement.update({ where: { eventId }, data: { mailed: { increment: 1 } } })
+  return recipient
+}
+
+function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Recipient[]> {
+  return tx.$queryRaw`
+    WITH batch AS (SELECT s."id", s."email" FROM ${uninvitedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
+      marked AS (
+        INSERT INTO "Invitation" ("eventId", "email", "announced") SELECT ${eventId}::uuid, "email", true FROM batch
+        ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true)
     SELECT * FROM batch ORDER BY "id"`
 }
 
@@ -72,6 +88,16 @@ export async function listUnannouncedEvents(
        ${seriesId ? Prisma.sql`AND e."seriesId" = ${seriesId}::uuid` : Prisma.empty}
        ${eventId ? Prisma.sql`AND e."id" = ${eventId}::uuid` : Prisma.empty}
      ORDER BY e."startsAt"`
+}
+
+/** The id of the soonest published event that still takes RSVPs. */
+export async function findNextOpenEventId(tx: Tx, among: 'all' | 'announced'): Promise<string | null> {
+  const [event] = await tx.$queryRaw<{ id: string }[]>`
+    SELECT e."id" FROM "Event" e
+     WHERE e."status" = 'published' AND ${rsvpsCloseAt} > clock_timestamp()
+       AND (${among === 'all'} OR EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id"))
+     ORDER BY e."startsAt", e."id" LIMIT 1`
+  return event?.id ?? null
 }
 
 export async function saveAnnouncementSettings(

@@ -150,11 +150,14 @@ const partySeatsText = (plusOnes: number) =>
     plusOnes,
   })
 
+/** A public topic. `isInNotes` means that published notes have this very title. */
+export type TeaserTopic = { title: string; isLeftOver: boolean; isInNotes: boolean }
+
 /**
- * Builds an email's preview of an event's topics: those that `mayShow` allows, and those left over from the previous
- * event. `lib/wire.ts` injects the implementation, which reads the board and the notes.
+ * Reads what an email can say about an event's content: its topics, then those left over from earlier events, and a line about
+ * last time. `lib/wire.ts` injects the implementation, which reads the board and the notes.
  */
-export type TopicTeaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
+export type TopicTeaser = (event: { id: string }) => Promise<{ topics: TeaserTopic[]; lastTime: MailBlock[] }>
 
 /** Builds the questions that an email asks a guest, with a link to answer. `lib/wire.ts` injects this function. */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>

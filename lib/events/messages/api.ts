@@ -6,14 +6,14 @@ import { messageActionBody, messageParams, messageQuery } from './schema.ts'
 
 const count = z.int().min(0)
 const state = z.enum(['draft', 'scheduled', 'sending', 'sent'])
-const counts = { going: count, waitlist: count, last: count, subscribers: count }
+const counts = { going: count, waitlist: count, last: count, subscribers: count, unanswered: count }
 
 export const listMessages = operation({
   method: 'GET',
   path: '/api/organize/events/{eventId}/messages',
   tag: 'organizing',
   summary:
-    'Lists the messages about an event, latest first. `recipients` and `tags` say how many people a new one could reach: those who are `going`, on the `waitlist`, came `last` time, or are `subscribers`.',
+    'Lists the messages about an event, latest first. `recipients` and `tags` say how many people a new one could reach: those who are `going`, on the `waitlist`, came `last` time, are `subscribers`, or left their invitation `unanswered`.',
   byToken: true,
   params: eventParams,
   answers: {
@@ -54,6 +54,7 @@ export const readMessage = operation({
       waitlist: z.boolean(),
       last: z.boolean(),
       subscribers: z.boolean(),
+      unanswered: z.boolean(),
       tag: z.string().optional(),
       pool: z.string().optional(),
       date: z.string().optional(),
@@ -88,7 +89,7 @@ export const changeMessage = operation({
   path: '/api/organize/events/{eventId}/messages/{messageId}',
   tag: 'organizing',
   summary:
-    'Saves a message to guests as a draft, tries it out on you alone, sends it, or stops one that is scheduled. For a new message, make up a UUID as `messageId`: with the same one, nothing is sent twice. With `date` and `time`, in the time zone of the event, it is sent then. `pool` narrows `going` and `waitlist` to guests in person or online. To change a draft, send the `revision` that you read.',
+    'Saves a message to guests as a draft, tries it out on you alone, sends it, or stops one that is scheduled. For a new message, make up a UUID as `messageId`: with the same one, nothing is sent twice. With `date` and `time`, in the time zone of the event, it is sent then. `pool` narrows `going` and `waitlist` to guests in person or online. With `unanswered`, the email also lists the approved topics. To change a draft, send the `revision` that you read.',
   byToken: true,
   params: messageParams,
   body: messageActionBody,

@@ -206,8 +206,9 @@ function queueMessageMailBatch(messageId: string): Promise<boolean> {
   })
 }
 
-function recipientReasonOf({ rsvpId, subscriptionId, tagged }: store.MessageRecipient) {
+function recipientReasonOf({ rsvpId, subscriptionId, tagged, unanswered }: store.MessageRecipient) {
   if (rsvpId) return { rsvpId }
   if (subscriptionId) return { subscriptionId }
+  if (unanswered) return { unanswered }
   return tagged ? { tagged } : {}
 }

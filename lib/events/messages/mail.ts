@@ -4,8 +4,10 @@ import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { rsvpButton } from '#lib/events/invitations/mail'
-import { type Recipient, shouldReceiveAnnouncement } from '#lib/events/invitations/store'
+import { declineLine, readInviteeFooter, rsvpButton } from '#lib/events/invitations/mail'
+import { shouldReceiveAnnouncement } from '#lib/events/invitations/store'
+import { findInvitee, type Recipient, recordInvitation } from '#lib/events/invitations/store-invitees'
+import { readMailTopics } from '#lib/events/invitations/topics'
 import {
   eventCard,
   guestTimeZoneOf,
@@ -14,6 +16,7 @@ import {
   readEventButton,
   rsvpFooterReason,
   subscriberFooter,
+  type TopicTeaser,
 } from '#lib/events/mail-parts/mail'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
 import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
@@ -37,18 +40,20 @@ type RecipientParts = {
   /** The event as this guest attends it, and their personal link to join. */
   attended?: Event
   joinUrl?: string | null
-  subscriber?: Recipient
+  /** Set if they can be offered a seat. Null stands for such a person in a preview. */
+  invitee?: Recipient | null | undefined
 }
 
 type MessagePayload = MailPayloads['guest-message']
 
 /**
- * Loads the recipient-specific parts of a message. Null if the recipient has since canceled, unsubscribed or been
- * blocked. Also null if the event was canceled after this email was queued, since guests get another email about that.
+ * Loads the recipient-specific parts of a message. Null if the recipient has since canceled, said that they can't make it,
+ * unsubscribed or been blocked. Also null if the event was canceled after this email was queued, since guests get another email about that.
  */
 async function readPersonalizedMailParts(
-  { rsvpId, subscriptionId, tagged, test, published }: MessagePayload,
+  { rsvpId, subscriptionId, tagged, unanswered, test, published }: MessagePayload,
   to: string,
+  event: Event | null,
 ): Promise<RecipientParts | null> {
   if (test) return { why: organizerFooter(), blocks: [] }
   if (rsvpId) {
@@ -60,44 +65,66 @@ async function readPersonalizedMailParts(
     const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? personalMeetingUrlOf(rsvp) : null
     return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: t('Can’t make it?'), links: [link] }] }
   }
+
+  const invited = event && (await findInvitee(db(), event.id, to))
+  if (invited?.answer === 'declined') return null
+  const invitee = invited?.answer === 'unanswered' ? invited : undefined
+
+  if (unanswered) {
+    if (!invitee || (published && event?.status === 'cancelled')) return null
+    const { why, block, headers } = await readInviteeFooter(invitee)
+    return { why, blocks: [block], headers, invitee }
+  }
+
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
     const why = await getSubscriberEmailFooter(subscriptionId)
     const { block, headers } = subscriberFooter(makeUnsubscribeToken(subscriptionId))
-    return { why, blocks: [block], headers, subscriber: { id: subscriptionId, email: to } }
+    const subscriber = { id: subscriptionId, email: to }
+    const lacksRsvp = event && (await shouldReceiveAnnouncement(event.id, subscriber))
+    return { why, blocks: [block], headers, ...(lacksRsvp && { invitee: subscriber }) }
   }
+
   const guest = await findPersonByEmail(db(), to)
   if (!guest || guest.removedAt || (await hasUnsubscribed(db(), to))) return null
   const { block, headers } = subscriberFooter(makeUnsubscribeToken(guest.id))
   const why = tagged
     ? t('You got this email because you’re part of our community.')
     : t('You got this email because you came to our last event.')
-  return { why, blocks: [block], zone: guest.timeZone, headers }
+  return { why, blocks: [block], zone: guest.timeZone, headers, invitee }
 }
 
-/** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise one to the event or their seat. */
-async function messageButtonFor(event: Event, { subscriber, to }: RecipientParts): Promise<MailBlock> {
-  const isOpen = checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
-  if (isOpen && subscriber && (await shouldReceiveAnnouncement(event.id, subscriber)))
-    return rsvpButton(event, subscriber)
-  return readEventButton(event, to, t('Event details'))
+type Message = Pick<GuestMessage, 'subject' | 'audience'> & { tree: Root | GuestMessage['tree'] }
+
+const takesRsvps = (event: Event): boolean =>
+  checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
+
+/** The email's button: the RSVP button for someone who can be offered a seat, otherwise one to the event or their seat. */
+async function messageButtonsFor(event: Event, { invitee, to }: RecipientParts): Promise<MailBlock[]> {
+  if (invitee === undefined || !takesRsvps(event)) return [await readEventButton(event, to, t('Event details'))]
+
+  return [rsvpButton(event, invitee), declineLine(event, invitee)]
 }
 
-export async function messageMail(
-  message: Pick<GuestMessage, 'subject' | 'tree'>,
+async function messageMail(
+  message: Message,
   event: Event | null,
-  recipient: RecipientParts = { why: event ? rsvpFooterReason() : subscriberFooter('preview').why, blocks: [] },
+  recipient: RecipientParts,
+  teaser: TopicTeaser,
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
+  const listsTopics = event && message.audience.includes('unanswered') && takesRsvps(event)
+
   const mail = renderMail(
     message.subject,
     site,
     [
       { markdown: message.tree as unknown as Root, siteUrl: env().siteUrl },
+      ...(listsTopics ? (await readMailTopics(event, teaser)).blocks : []),
       ...(event
         ? [
             await eventCard(recipient.attended ?? event, site, recipient.joinUrl ?? false, recipient.zone),
-            await messageButtonFor(event, recipient),
+            ...(await messageButtonsFor(event, recipient)),
           ]
         : []),
       ...recipient.blocks,
@@ -107,15 +134,28 @@ export async function messageMail(
   return recipient.headers ? { ...mail, headers: recipient.headers } : mail
 }
 
-export const messageMails: Pick<MailTemplates, 'guest-message'> = {
+/** A message as its author sees it, without personal links. */
+export function previewMessageMail(message: Message, event: Event | null, teaser: TopicTeaser): Promise<RenderedMail> {
+  const { why, block } = subscriberFooter('preview')
+  const recipient = message.audience.includes('unanswered')
+    ? { why, blocks: [block], invitee: null }
+    : { why: event ? rsvpFooterReason() : why, blocks: [] }
+
+  return messageMail(message, event, recipient, teaser)
+}
+
+export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-message'> => ({
   'guest-message': async (payload, to) => {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
-    const recipient = message && (await readPersonalizedMailParts(payload, to))
+    const recipient = message && (await readPersonalizedMailParts(payload, to, event))
     // Only a test is sent while the event is a draft, because a draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
-    return message && recipient && !hidden && !late ? messageMail(message, event, { ...recipient, to }) : null
+    if (!recipient || hidden || late) return null
+
+    if (event && recipient.invitee && takesRsvps(event)) await recordInvitation(db(), event.id, recipient.invitee)
+    return messageMail(message, event, { ...recipient, to }, teaser)
   },
-}
+})

@@ -1,4 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
+import type { TopicTeaser } from '#lib/events/mail-parts/mail'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -51,8 +52,9 @@ export async function getMessageForApi(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
   page: number,
+  teaser: TopicTeaser,
 ): Promise<Result<ApiMessage>> {
-  const found = await getMessage(actor, { eventId, id, page })
+  const found = await getMessage(actor, { eventId, id, page }, teaser)
   if (!found.ok) return found
   const { state, saved, when, outcome } = found.value
   if (!saved) return messageNotFoundError()

@@ -5,6 +5,7 @@ import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
+import type { TopicTeaser } from '#lib/events/mail-parts/mail'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -17,7 +18,7 @@ import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { messageMail } from './mail.ts'
+import { previewMessageMail } from './mail.ts'
 import {
   type Audience,
   audienceFilterOf,
@@ -80,6 +81,7 @@ export type MessageView = {
 export async function getMessage(
   actor: Actor,
   { eventId, id, page }: { eventId: string | null; id: string; page: number },
+  teaser: TopicTeaser,
 ): Promise<Result<MessageView>> {
   if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can email guests.'))
   const event = eventId && isId(eventId) ? await findEvent(eventId) : null
@@ -102,7 +104,7 @@ export async function getMessage(
       tag,
       pool: audienceFilterOf(message.audience, 'pool'),
       recipients: await store.countMessageRecipients(db(), eventId, message.audience),
-      mail: await messageMail(message, event),
+      mail: await previewMessageMail(message, event, teaser),
     },
     when: sendAt ? { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
     counts,

@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const
+export const audiences = ['going', 'waitlist', 'last', 'subscribers', 'unanswered'] as const
 export type Audience = (typeof audiences)[number]
 
 /** A message's audience as it is stored: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen. */

@@ -40,6 +40,7 @@ export const messageBody = z.object({
   waitlist: checkbox,
   last: checkbox,
   subscribers: checkbox,
+  unanswered: checkbox,
   /** `try` sends a test to the organizer only. */
   intent: z.enum(['save', 'try', 'send']).catch('save'),
 })
@@ -60,6 +61,7 @@ export const messageActionBody = z.discriminatedUnion('action', [
     waitlist: group,
     last: group,
     subscribers: group,
+    unanswered: group,
   }),
   z.object({ action: z.literal('stop') }),
 ])

@@ -3,6 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/attendance/store'
+import { inviteesSql } from '#lib/events/invitations/store-invitees'
 import { onWaitlistSql } from '#lib/events/store-guest-state-sql'
 import type { MailErrorColumns } from '#lib/mail/rules-delivery-failures'
 import { audienceFilterOf } from './rules.ts'
@@ -13,6 +14,8 @@ export type MessageRecipient = {
   rsvpId: string | null
   subscriptionId: string | null
   tagged: true | null
+  /** Whether their only reason is an unanswered invitation. */
+  unanswered: boolean
 }
 
 // SQL: the person `p` has not unsubscribed from emails about new events.
@@ -37,22 +40,30 @@ const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
    WHERE e."id" = ${previousEventSql(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
-// SQL for a message's recipients, with duplicates. Someone who unsubscribed is included only if they are a guest of
+// SQL for the people in an audience, with duplicates. Someone who unsubscribed is included only if they are a guest of
 // this event.
-const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
-  (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
+const audienceSql = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
+  (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", 'guest' AS "reason"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
     WHERE r."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
       AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlistSql('r')} AND 'waitlist' = ANY(${audience}))
       AND ${isInPool(audienceFilterOf(audience, 'pool'))}
    UNION ALL
-   SELECT p."email", NULL, NULL, false FROM ${previousAttendeesSql(eventId)} c JOIN "Person" p ON p."id" = c."personId"
+   SELECT p."email", NULL, NULL, 'last' FROM ${previousAttendeesSql(eventId)} c JOIN "Person" p ON p."id" = c."personId"
     WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
    UNION ALL
-   SELECT p."email", NULL, NULL, true FROM "Person" p
+   SELECT p."email", NULL, NULL, 'tag' FROM "Person" p
     WHERE ${audienceFilterOf(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
    UNION ALL
-   SELECT s."email", NULL, s."id", false FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL) a`
+   SELECT s."email", NULL, s."id", 'subscriber' FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL
+   UNION ALL
+   SELECT v."email", NULL, NULL, 'unanswered' FROM ${inviteesSql(eventId)} v
+    WHERE 'unanswered' = ANY(${audience}) AND v."answer" = 'unanswered')`
+
+// SQL for a message's recipients: its audience without those who can't make it.
+const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
+  (SELECT * FROM ${audienceSql(eventId, audience)} chosen
+    WHERE chosen."email" NOT IN (SELECT v."email" FROM ${inviteesSql(eventId)} v WHERE v."answer" = 'declined')) a`
 
 /** How many people a message would go to. No one is counted twice. */
 export async function countMessageRecipients(
@@ -79,7 +90,8 @@ export async function listMessageRecipients(tx: Tx, message: GuestMessage, limit
   const { eventId, audience, reached } = message
   return tx.$queryRaw<MessageRecipient[]>`
     SELECT a."email", min(a."rsvpId"::text) AS "rsvpId", min(a."subscriptionId"::text) AS "subscriptionId",
-           nullif(bool_and(a."tagged"), false) AS "tagged"
+           nullif(bool_or(a."reason" = 'tag') AND NOT bool_or(a."reason" = 'last'), false) AS "tagged",
+           bool_and(a."reason" = 'unanswered') AS "unanswered"
       FROM ${recipientsOf(eventId, audience)} WHERE a."email" COLLATE "C" > ${reached ?? ''}
      GROUP BY a."email" ORDER BY a."email" COLLATE "C" LIMIT ${limit}`
 }

@@ -1,12 +1,27 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
+import { readMailTopics } from '#lib/events/invitations/topics'
+import type { TopicTeaser } from '#lib/events/mail-parts/mail'
+import { offerTopicsMessage, topicsMessageLeadMs } from '#lib/events/messages/topics-message'
+import { reminderTime } from '#lib/events/rules-reminders'
 import { awaitsApprovalSql } from '#lib/events/store-guest-state-sql'
 
-/** An item on the organizers' to-do list. The first five kinds are about an event. */
+/** An item on the organizers' to-do list. The last three kinds are about no event. */
 export type ToDo = {
-  kind: 'approve' | 'publish' | 'announce' | 'notes' | 'send-notes' | 'offers' | 'reports' | 'failed-mails'
+  kind:
+    | 'approve'
+    | 'publish'
+    | 'announce'
+    | 'notes'
+    | 'send-notes'
+    | 'send-topics'
+    | 'accept-topics'
+    | 'offers'
+    | 'reports'
+    | 'failed-mails'
   eventId: string | null
   title: string | null
   count: number
@@ -44,6 +59,34 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
          AND (e."inviteHeld" OR coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL)
          AND EXISTS (SELECT 1 FROM "Subscription" WHERE "endedAt" IS NULL)
     ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
+}
+
+/** The to-dos about the topics of events that start soon. Sending topics also accepts them, so an event has at most one. */
+export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<ToDo[]> {
+  if (!isOrganizer(actor)) return []
+
+  const soon = { gt: new Date(), lte: new Date(Date.now() + topicsMessageLeadMs) }
+  const events = await db().event.findMany({
+    where: { status: 'published', startsAt: soon },
+    orderBy: { startsAt: 'asc' },
+    take: 12,
+  })
+
+  const toDos = await Promise.all(events.map((event) => findTopicToDo(event, teaser)))
+  return toDos.filter((toDo) => toDo !== null)
+}
+
+async function findTopicToDo(event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
+  const about = { eventId: event.id, title: event.title }
+
+  const offer = await offerTopicsMessage(event, teaser)
+  if (offer.ok) return { ...about, kind: 'send-topics', count: offer.value.recipients }
+
+  const isReminderAhead = new Date() < reminderTime('day', event.startsAt) && !event.mutedReminders.includes('day')
+  if (!isReminderAhead) return null
+
+  const { newTitles } = (await readMailTopics(event, teaser)).preview
+  return newTitles.length > 0 ? { ...about, kind: 'accept-topics', count: newTitles.length } : null
 }
 
 /** The ids of those events that were announced to subscribers. Empty for everyone but organizers. */

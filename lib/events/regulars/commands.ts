@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { hasDeclined } from '#lib/events/invitations/store-invitees'
 import { noSuchSeries } from '#lib/events/rules'
 import { seatOrWaitlistGuest } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
@@ -67,7 +68,7 @@ export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void
 }
 
 /**
- * The job `seat-regulars`: seats or waitlists each regular without an RSVP. It commits after each person, so it can
+ * The job `seat-regulars`: seats or waitlists each regular who hasn't answered. It commits after each person, so it can
  * resume if interrupted. Their emails wait for the event's invitation, unless it is the series' next one.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
@@ -81,6 +82,8 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const seriesId = seats?.event.seriesId
     if (!person || !seats || !seriesId || seats.now >= seats.event.startsAt) return
     if (!(await store.isRegular(tx, seriesId, personId)) || (await findRsvp(tx, eventId, personId))) return
+    if (await hasDeclined(tx, eventId, person.email)) return
+
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A refusal needs no handling here: it only means that the event no longer takes RSVPs.

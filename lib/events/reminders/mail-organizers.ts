@@ -4,8 +4,9 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { personalIcsOf, toCalendarEntry } from '#lib/events/calendar/queries'
 import { countAnnouncementRecipients, listUnannouncedEvents } from '#lib/events/invitations/store'
+import { readMailTopics } from '#lib/events/invitations/topics'
 import { readEventById } from '#lib/events/lists/store'
-import { eventCard, eventMailSubjectOf, upcomingEventsButton } from '#lib/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, type TopicTeaser, upcomingEventsButton } from '#lib/events/mail-parts/mail'
 import { listEventOrganizerEmails } from '#lib/events/roles/store-organizers'
 import { meetingUrlOf } from '#lib/events/rules'
 import { isReminderDue } from '#lib/events/rules-reminders'
@@ -13,7 +14,7 @@ import { formatDeadline } from '#lib/events/seats-and-waitlist/view'
 import { findEvent } from '#lib/events/store'
 import { directionsBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
-import { organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
+import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/manage/store'
 import { getSite } from '#lib/site/queries'
@@ -61,7 +62,9 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
   )
 }
 
-export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organizer-uninvited' | 'invitation-due'> = {
+export const organizerMails = (
+  teaser: TopicTeaser,
+): Pick<MailTemplates, 'organizer-invited' | 'organizer-uninvited' | 'invitation-due'> => ({
   'organizer-invited': async (payload, to) => {
     const [event, invite] = [await findOwnEvent(payload.eventId, to), await findInvite(payload, to)]
     if (!event || !invite) return null
@@ -102,6 +105,7 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
     if (!event || !waiting?.sendsAt || !(await listOrganizerEmails(db())).includes(to)) return null
     const site = await getSite(visitor)
     const count = await countAnnouncementRecipients(db(), eventId)
+    const { preview } = await readMailTopics(event, teaser)
     const when = formatDeadline(waiting.sendsAt, event.timeZone, site.hourCycle, null)
     return renderMail(
       eventMailSubjectOf(
@@ -117,12 +121,24 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
           ),
         },
         await eventCard(event, site, false),
-        { link: { label: t('Review or hold'), url: env().siteUrl + paths.organizeAnnounce(eventId) } },
-        { small: t('All good? You don’t need to do anything.') },
+        ...reviewInvitationBlocks(eventId, preview.newTitles),
       ],
       organizerFooter(),
     )
   },
+})
+
+/** The way to the invitation's preview, where one press accepts the new topics. */
+function reviewInvitationBlocks(eventId: string, newTitles: string[]): MailBlock[] {
+  const url = env().siteUrl + paths.organizeAnnounce(eventId)
+  if (newTitles.length === 0)
+    return [{ link: { label: t('Review or hold'), url } }, { small: t('All good? You don’t need to do anything.') }]
+
+  return [
+    { heading: t('Add these topics to the emails?'), notes: newTitles },
+    { link: { label: t('Review the topics'), url } },
+    { small: t('If you do nothing, the invitation goes out without them. You can also hold it there.') },
+  ]
 }
 
 async function uninvitedTextsOf(eventId: string, to: string): Promise<[subject: string, text: string]> {

@@ -1,6 +1,7 @@
 import { visitor } from '#lib/auth/actor'
+import { dayAfter, localDateOf } from '#lib/dates'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { readPreviewedTopicMailBlocks } from '#lib/events/invitations/previewed-topics'
+import { readMailTopics } from '#lib/events/invitations/topics'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -17,7 +18,7 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { isReminderDue } from '#lib/events/rules-reminders'
 import { directionsAndQrCodeBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
-import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
+import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { getSite } from '#lib/site/queries'
 import { t, tIn } from '#lib/translation/t'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
@@ -60,11 +61,14 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       )
     const seatLimit = event.separateSeats && event.mode === 'online' ? event.onlineSeats : event.capacity
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
+    const topics = await readMailTopics(event, teaser)
+    const day = todayOrTomorrowBlocks(event.startsAt, guestTimeZoneOf(rsvp) ?? event.timeZone)
     if (reminder === 'day' && !(await hasFewerReminders(event.id)))
       return renderMail(
         t('Still coming? {title}', { title: isolateBidi(event.title) }),
         site,
         [
+          ...day,
           {
             text:
               seatLimit === null
@@ -74,6 +78,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           about,
           { link: { label: t('Keep or release my seat'), url: link } },
           { small: t('If you don’t answer, you keep your seat.') },
+          ...topics.blocks,
           topicsLine(rsvp),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
@@ -84,11 +89,13 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       eventMailSubjectOf(t('Coming up'), event),
       site,
       [
+        ...day,
         about,
         ...roleNote,
         { text: t('Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.') },
         topicsButton(rsvp),
-        ...(await readPreviewedTopicMailBlocks(event, teaser)),
+        ...topics.blocks,
+        ...topics.lastTime,
         ...(await directionsAndQrCodeBlocks(rsvp, link)),
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
@@ -96,3 +103,12 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     )
   },
 })
+
+/** Goes by the reader's calendar, since a reminder that is sent late may arrive on the day itself. */
+function todayOrTomorrowBlocks(startsAt: Date, readerZone: string): MailBlock[] {
+  const today = localDateOf(new Date(), readerZone)
+  const day = localDateOf(startsAt, readerZone)
+
+  if (day === today) return [{ text: t('We meet today.') }]
+  return day === dayAfter(today) ? [{ text: t('We meet tomorrow.') }] : []
+}

@@ -5,6 +5,7 @@ import { db, type Tx } from '#lib/db/client'
 import { linkRsvpToParticipant } from '#lib/events/attendance/store'
 import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
 import type { InvitationInput } from '#lib/events/invitations/schema'
+import { hasDeclined } from '#lib/events/invitations/store-invitees'
 import type { InvitationView, RememberedSeat } from '#lib/events/invitations/view'
 import { readEventById } from '#lib/events/lists/store'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
@@ -16,12 +17,13 @@ import { makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/person/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/person/store'
+import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { rsvpAsMember } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
 
-// Invitations get forwarded, so an invitation's link can only create an RSVP. The links that change or cancel the RSVP
+// Invitations get forwarded, so an invitation's link can create an RSVP, but not change one. The links that do
 // are emailed to the guest's own address.
 
 type Invited = { eventId: string; recipientId: string; email: string; name: string; givesSeat: boolean }
@@ -30,7 +32,7 @@ type Invited = { eventId: string; recipientId: string; email: string; name: stri
  * Finds the recipient and event of an invitation's token; null if the token is invalid. An expired token is accepted,
  * because the event may have moved, and an event that is over refuses RSVPs anyway.
  */
-async function resolveInvitation(tokenText: string): Promise<Invited | null> {
+export async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
   if (!token) return null
@@ -44,7 +46,7 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
 }
 
 /** The signed-in member, if they opened someone else's invitation. They then RSVP for themselves. Otherwise null. */
-const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
+export const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
 /** The data for an invitation's page. Writes nothing. */
@@ -67,8 +69,15 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
     email: guest.email,
     name,
     state,
+    declined: state || member ? null : await readDecline(invited),
     closed: possible.ok ? null : possible.failure.message,
   })
+}
+
+async function readDecline({ eventId, email }: Invited): Promise<InvitationView['declined']> {
+  if (!(await hasDeclined(db(), eventId, email))) return null
+
+  return { getsNotes: (await findActiveSubscriptionId(db(), email)) !== null }
 }
 
 async function readInviteeRsvpState(

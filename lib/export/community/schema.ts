@@ -131,6 +131,7 @@ export const recordSchemas = {
     endedAt: instant.nullable(),
     undeliverable: flag,
     formerIds: z.array(id),
+    /** The events whose announcement they got. Earlier exports have only this, and no `invitations`. */
     invitedTo: z.array(id),
   }),
   'opt-outs': z.object({ emailHash: z.hash('sha256'), endedAt: instant, formerIds: z.array(id) }),
@@ -241,6 +242,7 @@ export const recordSchemas = {
     invitationDue: flag,
     thankedAt: instant.nullable(),
   }),
+  invitations: z.object({ eventId: id, email, announced: flag, declinedAt: instant.nullable() }),
   'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),
   moderators: z.object({ eventId: id, email, named: flag }),
   roles: z.object({ eventId: id, email, role: z.enum(eventRoles), named: flag, accepted: flag, createdAt: instant }),
@@ -339,7 +341,7 @@ export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 export const listNames = Object.keys(recordSchemas) as ListName[]
 
 /** The JSON lists that exports of earlier releases lack. */
-export const optionalLists: readonly ListName[] = ['retired-emails']
+export const optionalLists: readonly ListName[] = ['retired-emails', 'invitations']
 
 // Not translated: SQL.
 export const sqlTables = {
@@ -355,6 +357,7 @@ export const sqlTables = {
   events: 'Event',
   notes: 'Notes',
   rsvps: 'Rsvp',
+  invitations: 'Invitation',
   'walk-ins': 'WalkIn',
   moderators: 'EventModerator',
   roles: 'EventRole',

@@ -45,7 +45,9 @@ const libraryKeysSql = (rank: number) =>
 const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
 
 // An invitation that only reached the local mailbox doesn't count, so the site that imports this can still send it.
-const reallyInvitedTo = `ARRAY(SELECT e FROM unnest(t."invitedTo") e WHERE e <> ALL(coalesce(unsent."eventIds", '{}')))`
+const sentInvitations = `(SELECT * FROM "Invitation" WHERE ("eventId", "email") NOT IN (${locallyInvitedSql}))`
+const announcementsByEmail = `(SELECT "email", array_agg("eventId" ORDER BY "eventId") AS "eventIds"
+  FROM ${sentInvitations} sent WHERE "announced" GROUP BY "email")`
 
 const listQueries: Record<ListName, ListQuery> = {
   texts: {
@@ -57,9 +59,9 @@ const listQueries: Record<ListName, ListQuery> = {
   people: { order: byEmail },
   subscribers: {
     order: byEmail,
-    fields: { name: subscriberName, invitedTo: reallyInvitedTo },
+    fields: { name: subscriberName, invitedTo: `coalesce(announced."eventIds", '{}')` },
     // Not translated: SQL.
-    rest: `LEFT JOIN (${locallyInvitedSql}) unsent USING ("email")`,
+    rest: `LEFT JOIN ${announcementsByEmail} announced USING ("email")`,
   },
   'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
   'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
@@ -84,6 +86,11 @@ const listQueries: Record<ListName, ListQuery> = {
   rsvps: queryWithPersonEmail('"eventId", "queuedAt"', {
     heldTopics: `CASE WHEN ${eventColumnSql('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
   }),
+  invitations: {
+    order: `"eventId", ${byEmail}`,
+    // Not translated: SQL.
+    rest: `JOIN ${sentInvitations} sent USING ("eventId", "email")`,
+  },
   'walk-ins': { order: '"eventId", "cameAt", "id"' },
   moderators: queryWithPersonEmail('"eventId"'),
   roles: queryWithPersonEmail('"eventId", t."role"'),

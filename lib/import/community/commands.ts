@@ -158,6 +158,7 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
     events: lists.events.filter((event) => isNew(importKeyOf.event(event))),
     notes: ofNewEvents(lists.notes),
     rsvps: ofNewEvents(lists.rsvps),
+    invitations: ofNewEvents(lists.invitations),
     'walk-ins': ofNewEvents(lists['walk-ins']),
     moderators: ofNewEvents(lists.moderators),
     roles: ofNewEvents(lists.roles),
@@ -180,7 +181,9 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
   const emails = lists.subscribers.map(({ email }) => email)
   const skipReasons = await readSkipReasons(tx, emails, null, false)
   await store.insertRows(tx, {
-    Subscription: lists.subscribers.filter(({ email }) => !skipReasons.has(email)),
+    Subscription: lists.subscribers
+      .filter(({ email }) => !skipReasons.has(email))
+      .map(({ invitedTo: _events, ...subscription }) => subscription),
     Person: lists.people.map((person) => ({ id: newId(), ...person })),
     OptOut: lists['opt-outs'].map((one) => ({ ...one, emailHash: `\\x${one.emailHash}` })),
     RetiredEmail: lists['retired-emails'].map((one) => ({ ...one, hash: `\\x${one.hash}` })),

@@ -120,7 +120,7 @@ const foreignKeys: [from: ListName[], fields: string, to: ListName, by: string][
   [['series', 'events'], 'coverId', 'pictures', 'id'],
   [['venues'], 'photoId', 'pictures', 'id'],
   [['events', 'regulars'], 'seriesId', 'series', 'id'],
-  [['notes', 'rsvps', 'walk-ins', 'moderators', 'roles', 'boards'], 'eventId', 'events', 'id'],
+  [['notes', 'rsvps', 'invitations', 'walk-ins', 'moderators', 'roles', 'boards'], 'eventId', 'events', 'id'],
   [['regulars', 'rsvps', 'moderators', 'roles'], 'email', 'people', 'email'],
   [['topics', 'board-notes'], 'eventId', 'boards', 'eventId'],
   [['topics'], 'eventId mergedInto', 'topics', 'eventId id'],

@@ -43,6 +43,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   }
   const now = await readDatabaseTime(tx)
   await writeGuests(tx, lists, now)
+  await writeInvitations(tx, lists)
   await markEventsAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
   await restorePrivacySettings(tx, lists.boards)
@@ -93,6 +94,17 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   )
   for (const { eventId, runAt } of offers.toSorted((one, other) => +other.runAt - +one.runAt))
     await enqueueJob(tx, 'reconcile-seats', { eventId }, { key: `seats:${eventId}`, runAt })
+}
+
+/** Earlier exports name invitations only in `invitedTo`. If both lists have one, the first row is kept. */
+async function writeInvitations(tx: Tx, { events, invitations, subscribers }: Lists): Promise<void> {
+  const eventIds = new Set(events.map(({ id }) => id))
+  const announced = subscribers.flatMap(({ email, invitedTo }) =>
+    invitedTo.filter((id) => eventIds.has(id)).map((eventId) => ({ eventId, email, announced: true })),
+  )
+
+  await insertRows(tx, { Invitation: invitations })
+  await insertRows(tx, { Invitation: announced })
 }
 
 /** Marks events as announced if their invitation was sent or is due, so that the import triggers no invitations. */

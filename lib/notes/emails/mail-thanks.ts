@@ -8,7 +8,7 @@ import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/feedback/schema'
 import { findGuestForFeedback, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/feedback/store'
-import { readEventUrlForGuest, readRsvpButtonForGuest } from '#lib/events/invitations/mail'
+import { inviteGuest, readEventUrlForGuest } from '#lib/events/invitations/mail'
 import { readEventCard } from '#lib/events/mail-parts/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
@@ -48,7 +48,7 @@ export async function nextEventBlocks(
   const text = t('We meet again on {date}.', {
     date: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle),
   })
-  const button = guest && (await readRsvpButtonForGuest(db(), next, guest))
+  const button = guest && (await inviteGuest(db(), next, guest))
   if (button) return [{ text }, button]
 
   const url = await readEventUrlForGuest(db(), next, guest)

@@ -260,7 +260,18 @@ async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void>
   })
   await tx.report.updateMany({ where: { contact: oldEmail }, data: { contact: newEmail } })
   await moveSubscription(tx, change)
+  await moveEventInvitations(tx, change)
   await moveModeratorInvitations(tx, change)
+}
+
+/** If both addresses were invited to an event, their invitations become one. */
+async function moveEventInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
+  await tx.$executeRaw`
+    WITH moved AS (DELETE FROM "Invitation" WHERE "email" = ${oldEmail} RETURNING *)
+    INSERT INTO "Invitation" AS i ("eventId", "email", "announced", "declinedAt")
+    SELECT "eventId", ${newEmail}, "announced", "declinedAt" FROM moved
+    ON CONFLICT ("eventId", "email") DO UPDATE
+      SET "announced" = i."announced" OR excluded."announced", "declinedAt" = coalesce(i."declinedAt", excluded."declinedAt")`
 }
 
 /**

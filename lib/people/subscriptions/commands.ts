@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { findRequestContext } from '#lib/http/request-context'
+import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/person/store'
@@ -39,6 +40,9 @@ export async function subscribeConfirmedEmail(
   confirmedFrom: string | null = findRequestContext()?.address ?? null,
 ): Promise<void> {
   await store.upsertSubscription(tx, { ...agreement, confirmedAt: await readDatabaseTime(tx), confirmedFrom })
+
+  const subscriptionId = await store.findActiveSubscriptionId(tx, agreement.email)
+  if (subscriptionId) await enqueueJob(tx, 'invite-subscriber', { subscriptionId })
 }
 
 /** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */

@@ -110,12 +110,13 @@ export async function deleteSubscription(tx: Tx, id: string): Promise<boolean> {
   return found !== null
 }
 
-/** Deletes the subscriptions and requests of these email addresses. Subscribers count as unsubscribed afterward. Idempotent. */
+/** Deletes the subscriptions, requests and invitations of these email addresses. Subscribers count as unsubscribed afterward. Idempotent. */
 export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): Promise<void> {
   const where = { email: { in: [...emails] } }
   for (const email of emails) await endSubscriptionOf(tx, email, await readDatabaseTime(tx))
   await tx.subscriptionRequest.deleteMany({ where })
   await tx.subscription.deleteMany({ where })
+  await tx.invitation.deleteMany({ where })
 }
 
 /** Moves a subscription or opt-out to a new email address. If both addresses have one, the more recent one is kept. */

@@ -9,7 +9,7 @@ import { getSocialMediaPost } from '#lib/events/invitations/queries-social-post'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { runHealthChecks } from '#lib/health/queries'
 import { newId } from '#lib/ids'
-import { teaserMailBlocks } from '#lib/notes/highlights/queries-from-earlier-events'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { singleton } from '#lib/singleton'
 import { workers } from '#lib/wire'
@@ -125,7 +125,7 @@ it('refuses drafts, canceled or past events, and an empty list', async () => {
   for (const actor of [visitor, await aMember('Mia')]) {
     const { id } = await anEvent()
     expect(codeOf(await announceEvent(actor, id))).toBe('organizers-only')
-    expect(codeOf(await getAnnouncement(actor, id, teaserMailBlocks))).toBe('organizers-only')
+    expect(codeOf(await getAnnouncement(actor, id, readTopicTeaser))).toBe('organizers-only')
   }
   expect(await jobs()).toEqual([])
   const called = await anEvent()
@@ -140,7 +140,7 @@ it('previews the email for the organizer, without the link to join', async () =>
   await subscribers('ana')
   const event = await anEvent({ title: 'Clocks' })
   const olga = await aMember('Olga', 'organizer')
-  const { mail } = valued(await getAnnouncement(olga, event.id, teaserMailBlocks))
+  const { mail } = valued(await getAnnouncement(olga, event.id, readTopicTeaser))
   valued(await announceEvent(olga, event.id))
   await work(event.id)
   await deliver()
@@ -228,5 +228,5 @@ it('refuses a note that is too nested, and shows one from an earlier release as 
     failure: { fields: { note: [expect.stringContaining('nested')] } },
   })
   await db().event.updateMany({ data: { inviteNote: note } })
-  expect(valued(await getAnnouncement(olga, event.id, teaserMailBlocks)).mail.text).toContain(note)
+  expect(valued(await getAnnouncement(olga, event.id, readTopicTeaser)).mail.text).toContain(note)
 })

@@ -83,7 +83,7 @@ it.each([
 ])('emails invited people about changes only if asked to: %o', async (choice, emails) => {
   await db().person.update({ where: { id: olga.id }, data: { email: 'planner@example.org' } })
   const { id: seriesId, first: eventId } = await threeEvents()
-  await db().subscription.update({ where: { id: (await aSubscriber('sue')).id }, data: { invitedTo: [eventId] } })
+  await db().invitation.create({ data: { eventId, email: (await aSubscriber('sue')).email } })
   const [all, one] = [{ seriesId }, { eventId }]
   const steps = [
     async () => ask(oneSeries.POST, all, { ...Object(await ask(oneSeries.GET, all)), startTime: '17:00', ...choice }),

@@ -4,7 +4,7 @@ import { announceEvent, startAllDueAnnouncements } from '#lib/events/invitations
 import { getAnnouncement } from '#lib/events/invitations/queries'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { teaserMailBlocks } from '#lib/notes/highlights/queries-from-earlier-events'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { accepted, aGuest, aTopic, run } from '#tests/support/board'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -19,7 +19,7 @@ const unseen = 'Seats now cost 10 euros'
 async function scene() {
   const event = await anEvent({ startsAt: fromNow(6.9 * day), endsAt: fromNow(6.9 * day + hour) })
   const [olive, sue, guest] = [await aMember('Olive', 'organizer'), await aSubscriber('sue'), await aGuest(event.id)]
-  const preview = async () => valued(await getAnnouncement(olive, event.id, teaserMailBlocks))
+  const preview = async () => valued(await getAnnouncement(olive, event.id, readTopicTeaser))
   const received = async (email = sue.email) => {
     await runDueJobs()
     return (await mailbox(email))[0]?.text

@@ -10,6 +10,7 @@ import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { setPersonTags } from '#lib/people/manage/commands-person-tags'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
@@ -78,7 +79,7 @@ it('reaches each chosen person once, however many groups they are in and workers
   const [eves] = await mailbox('eve@example.org')
   expect(eves?.headers).toMatchObject({ 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' })
   expect((await mailbox(bo.email)).map(({ subject }) => subject)).not.toContain('Bring a mug')
-  const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }))
+  const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser))
   expect(view).toMatchObject({ state: 'sent', outcome: { counts: { sent: 3, dropped: 1, failed: 0, waiting: 0 } } })
 })
 
@@ -109,7 +110,8 @@ it('reaches people with a tag once, but no one who unsubscribed or was blocked',
   const olga = await aMember('Olga', 'organizer')
   const [ana, bo, cy, di] = [await aMember('Ana'), await aMember('Bo'), await aMember('Cy'), await aMember('Di')]
   const event = await anEvent()
-  const view = async (id = newId()) => valued(await getMessage(olga, { eventId: event.id, id, page: 1 }))
+  const view = async (id = newId()) =>
+    valued(await getMessage(olga, { eventId: event.id, id, page: 1 }, readTopicTeaser))
   expect((await view()).tags).toEqual([])
   for (const { id } of [ana, bo, cy, di]) valued(await setPersonTags(olga, { personId: id, tags: ['speaker'] }))
   valued(await setPersonTags(olga, { personId: olga.id, tags: ['host'] }))
@@ -141,7 +143,9 @@ it('keeps the tag of a draft, also once no one has it', async () => {
   const event = await anEvent()
   const message = aMessage(event, { tag: 'speaker' })
   valued(await saveOrSendMessage(olga, message))
-  const { saved, tags } = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }))
+  const { saved, tags } = valued(
+    await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser),
+  )
   expect([saved?.tag, tags]).toEqual(['speaker', [{ tag: 'speaker', count: 0 }]])
 })
 
@@ -152,7 +156,7 @@ it('is kept as a draft, and goes to the organizer first', async () => {
   valued(await saveOrSendMessage(olga, message))
   await deliver()
   expect(await mailbox(olga.email)).toMatchObject([{ subject: 'Bring a mug' }])
-  const view = () => getMessage(ole, { eventId: event.id, id: message.id, page: 1 }).then(valued)
+  const view = () => getMessage(ole, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser).then(valued)
   expect(await view()).toMatchObject({
     state: 'draft',
     saved: { markdown: message.markdown, revision: 1 },
@@ -164,7 +168,9 @@ it('is kept as a draft, and goes to the organizer first', async () => {
   expect(await getMessages(olga, event.id)).toMatchObject([{ state: 'draft', mailed: 0 }])
   for (const actor of [visitor, await aMember('Mia')]) {
     expect(codeOf(await saveOrSendMessage(actor, message))).toBe('organizers-only')
-    expect(codeOf(await getMessage(actor, { eventId: event.id, id: message.id, page: 1 }))).toBe('organizers-only')
+    expect(codeOf(await getMessage(actor, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser))).toBe(
+      'organizers-only',
+    )
     expect(await getMessages(actor, event.id)).toEqual([])
   }
 })
@@ -182,7 +188,7 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   expect(await codeFor({ going: false, waitlist: true })).toBe('no-recipients')
   expect(await codeFor({ eventId: (await anEvent({ status: 'draft' })).id })).toBe('not-published')
   valued(await saveOrSendMessage(olga, message))
-  const view = () => getMessage(olga, { eventId: event.id, id: message.id, page: 1 }).then(valued)
+  const view = () => getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser).then(valued)
   expect(await view()).toMatchObject({ state: 'scheduled', when: later })
   await queueMessageMails(message.id)
   expect(await recipients()).toEqual([])
@@ -213,7 +219,7 @@ it('is a draft again once its event is canceled, and can still be sent after tha
   expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 1 })
   await queueMessageMails(id)
   expect(await recipients()).toEqual([])
-  const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }))
+  const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }, readTopicTeaser))
   expect(view).toMatchObject({ state: 'draft', when: null, saved: { subject: 'See you tomorrow' } })
   const sorry = aMessage(event, { going: true, subject: 'Dinner instead?', intent: 'send' })
   valued(await saveOrSendMessage(olga, sorry))
@@ -270,7 +276,7 @@ it('says why an email failed', async () => {
     setEnv({ ...local, mailUrl: smtp.url })
     smtp.replies.recipient = '550 5.1.1 no such user'
     await deliver()
-    const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }))
+    const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser))
     expect(view.outcome).toMatchObject({
       counts: { failed: 1 },
       rows: [{ recipient: 'ana@example.org', status: 'failed', reason: expect.stringContaining('no such user') }],

@@ -79,7 +79,8 @@ it('changes nothing the second time, and brings back nothing that was edited or 
 
 it('sends no reminder or invitation that is already due', async () => {
   const { next } = await aCommunity()
-  await db().subscription.updateMany({ data: { invitedTo: [], endedAt: null } })
+  await db().invitation.deleteMany()
+  await db().subscription.updateMany({ data: { endedAt: null } })
   await db().subscription.updateMany({ where: { email: { startsWith: 'bo' } }, data: { email: 'fay@example.org' } })
   await db().event.update({
     where: { id: next.id },

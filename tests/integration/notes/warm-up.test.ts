@@ -8,7 +8,8 @@ import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { getHighlights, getNotesTeasers } from '#lib/notes/highlights/queries'
-import { getCarryOversAndLastHighlights, teaserMailBlocks } from '#lib/notes/highlights/queries-from-earlier-events'
+import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -95,11 +96,12 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   const olive = await aMember('Olive', 'organizer')
   const [last, next] = [await anEvent(ago(7)), await anEvent()]
   await write(olive, last.id, ['Add **jitter**.'])
-  expect(await teaserMailBlocks(next, () => true)).toEqual([
-    { heading: 'Topics that we didn’t get to', notes: ['Left over'] },
-  ])
+  expect(await readTopicTeaser(next)).toEqual({
+    topics: [{ title: 'Left over', isLeftOver: true, isInNotes: false }],
+    lastTime: [],
+  })
   await publish(olive, last.id)
-  const { topics } = valued(await getAnnouncement(olive, next.id, teaserMailBlocks))
+  const { topics } = valued(await getAnnouncement(olive, next.id, readTopicTeaser))
   valued(await announceEvent(olive, next.id, { action: 'try', topics }))
   await deliver()
   const [mail] = await mailbox(olive.email)

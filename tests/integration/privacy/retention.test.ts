@@ -45,6 +45,10 @@ const makers: Record<string, (since: Date, seconds: number) => Promise<unknown>>
     db().outgoingMail.create({
       data: { id: newId(), kind: 'sign-in', recipient: 'x@example.org', payload: {}, createdAt: since },
     }),
+  Invitation: async (endsAt) => {
+    const { id: eventId } = await anEvent({ endsAt })
+    return db().invitation.create({ data: { eventId, email: 'x@example.org' } })
+  },
   ModeratorInvitation: async (endsAt) => {
     const { id: eventId } = await anEvent({ endsAt })
     return db().moderatorInvitation.create({ data: { eventId, email: 'x@example.org', createdAt: new Date(0) } })

@@ -82,6 +82,7 @@ async function aPersonEverywhere() {
   await db().webhook.create({ data: { id, url: 'https://example.org', kinds: [], deliveries: { create: message } } })
   const { boardId, id: participantId } = await db().participant.findFirstOrThrow({ where: { personId } })
   await db().notesRequest.create({ data: { id, eventId: boardId, email } })
+  await db().invitation.create({ data: { eventId: boardId, email, declinedAt: at } })
   const topicId = life.topic.id
   await db().round.create({ data: { boardId, id, topicId, openedAt: at, closedAt: at, headCount: 1 } })
   await db().thumb.create({ data: { boardId, roundId: id, participantId, value: 'up' } })

@@ -169,6 +169,14 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id } }) => ({ id, reminder: 'week', to: 'off' }),
   },
   'organize/settings/actions.ts remind': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
+  'organize/events/[id]/announce/actions.ts acceptTopics': {
+    cells: organizersOnly,
+    send: (world) => ({ ...event(world), topics: '' }),
+  },
+  'organize/events/[id]/send-topics/actions.ts sendTopics': {
+    cells: organizersOnly,
+    send: (world) => ({ ...event(world), topics: '' }),
+  },
   'organize/events/[id]/announce/actions.ts announce': { cells: organizersOnly, send: event },
   'organize/events/[id]/guests/actions.ts approve': {
     cells: organizersOnly,

@@ -136,6 +136,10 @@ export const pageRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     at: ({ event }) => `/organize/events/${event.id}/announce`,
   },
+  'organize/events/[id]/send-topics/page.tsx': {
+    cells: organizersOnly,
+    at: ({ event }) => `/organize/events/${event.id}/send-topics`,
+  },
   'organize/events/[id]/notes/page.tsx': {
     cells: ownModerator,
     at: ({ event }) => `/organize/events/${event.id}/notes`,

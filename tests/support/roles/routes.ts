@@ -314,6 +314,10 @@ export const routeRows: Readonly<Record<string, Row>> = {
     ...all('/api/future-events/nonsense', 'bad-link'),
     send: () => ({ choice: 'invitations' }),
   },
+  'POST api/invitations/[token]/decline/route.ts': {
+    ...all('/api/invitations/nonsense/decline', 'bad-link'),
+    send: () => ({ action: 'decline' }),
+  },
   'POST api/invitations/[token]/route.ts': { ...all('/api/invitations/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/feedback/[token]/route.ts': {
     ...all('/api/feedback/nonsense', 'bad-link'),

@@ -17,6 +17,8 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/cancel/actions.ts cancel': 'changeEventStatus cancel',
   'events/[id]/edit/actions.ts saveEvent': 'editEvent',
   'events/[id]/announce/actions.ts announce': 'sendAnnouncement send',
+  'events/[id]/announce/actions.ts acceptTopics': 'sendAnnouncement save',
+  'events/[id]/send-topics/actions.ts sendTopics': 'changeMessage send',
   'message-actions.ts write': 'changeMessage send',
   'message-actions.ts stop': 'changeMessage stop',
   'events/[id]/messages/actions.ts remind': 'changeReminders',

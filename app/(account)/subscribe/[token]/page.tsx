@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
+import { NextEventOffer } from '#components/events/rsvp/next-event-offer.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -9,6 +10,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { timeZoneOfActor } from '#lib/auth/actor'
+import { getNextEventForSubscriber } from '#lib/events/invitations/new-subscribers'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
@@ -25,13 +28,16 @@ export default async function ConfirmPage({
 }: PageProps<'/subscribe/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const [link, site] = await Promise.all([getSubscribePageData(await currentActor(), token), currentSite()])
+  const actor = await currentActor()
+  const [link, site] = await Promise.all([getSubscribePageData(actor, token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: t('Links work for 7 days. Sign up again to get a new one.'),
       expires: true,
       next: { href: paths.subscribe(), label: t('Sign up again') },
     })
+
+  const next = await getNextEventForSubscriber(actor, link.email)
   const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   const email = <strong className="wrap-anywhere">{link.email}</strong>
   return (
@@ -44,9 +50,13 @@ export default async function ConfirmPage({
             <Notice tone="success" title={t('You’re on the list.')}>
               {tRich('We’ll email {email} when we announce an event.', { email })}
             </Notice>
-            <ButtonLink href={paths.events()} wide>
-              {t('See upcoming events')}
-            </ButtonLink>
+            {next ? (
+              <NextEventOffer {...next} readerZone={timeZoneOfActor(actor)} />
+            ) : (
+              <ButtonLink href={paths.events()} wide>
+                {t('See upcoming events')}
+              </ButtonLink>
+            )}
             <p className="text-fine text-muted">
               {t('Changed your mind?')}{' '}
               <TextLink href={paths.unsubscribe(link.unsubscribe)}>{t('Unsubscribe')}</TextLink>
@@ -57,7 +67,7 @@ export default async function ConfirmPage({
             <input type="hidden" name="action" value="confirm" />
             <p>
               {tRich(
-                'We’ll email {email} when we announce an event, until you unsubscribe. We keep a record of when and from where you confirmed.',
+                'We’ll email {email} invitations and news from the organizers, until you unsubscribe. We keep a record of when and from where you confirmed.',
                 { email },
               )}{' '}
               <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>

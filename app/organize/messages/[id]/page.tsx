@@ -8,6 +8,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getMessage } from '#lib/events/messages/queries'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
@@ -24,7 +25,7 @@ export default async function SubscriberMessagePage({
   const { id } = await params
   const actor = await requireMember(paths.organizeMessage(null, id))
   const { done, at, page } = await searchParams
-  const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) })
+  const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) }, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   return (
     <Page className="group/organize">

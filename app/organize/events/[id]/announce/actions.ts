@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { announceEvent } from '#lib/events/invitations/commands'
-import { announcementBody } from '#lib/events/invitations/schema'
+import { announcementBody, shownTopicsBody } from '#lib/events/invitations/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
@@ -23,5 +23,13 @@ export async function announce(_before: FormState, form: FormData): Promise<Form
       action === 'send' || action === 'send-late'
         ? redirect(`${paths.organizeEvent(id)}?done=announced`)
         : redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : 'saved'),
+  })
+}
+
+/** Lets invitations and reminders list the topics that the organizer was shown. */
+export async function acceptTopics(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, shownTopicsBody, {
+    command: (actor, { id, topics }) => announceEvent(actor, id, { action: 'save', topics }),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeAnnounce(id), 'topics-accepted'),
   })
 }

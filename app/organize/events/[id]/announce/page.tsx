@@ -2,20 +2,22 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
+import { AcceptTopicsCard } from '#components/events/messages/accept-topics-card.tsx'
 import { InviteSubscribersCard } from '#components/events/messages/invite-subscribers-card.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getAnnouncement } from '#lib/events/invitations/queries'
-import { teaserMailBlocks } from '#lib/notes/highlights/queries-from-earlier-events'
+import { getAnnouncement, getTopicsToAccept } from '#lib/events/invitations/queries'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { announce } from './actions.ts'
+import { acceptTopics, announce } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: tell subscribers'), robots: { index: false } })
 
@@ -25,11 +27,16 @@ export default async function AnnouncePage({
 }: PageProps<'/organize/events/[id]/announce'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeAnnounce(id))
-  const found = await getAnnouncement(actor, id, teaserMailBlocks)
+  const found = await getAnnouncement(actor, id, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   const { event, announcement, mail, topics } = found.value
   const recipients =
     announcement.state === 'open' ? announcement.recipients : announcement.state === 'sent' ? announcement.late : 0
+
+  // Sending an invitation by hand accepts its topics too, so that needs no extra press.
+  const isSentByHand = announcement.state === 'open' && recipients > 0 && !announcement.sendsAt && !announcement.held
+  const toAccept = isSentByHand ? null : await getTopicsToAccept(actor, id, readTopicTeaser)
+
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="events" />
@@ -39,6 +46,7 @@ export default async function AnnouncePage({
         <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
         <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
       </p>
+      {toAccept ? <AcceptTopicsCard event={event} topics={toAccept} action={acceptTopics} /> : null}
       {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
         <SingleButtonForm
           key={String(announcement.held)}
@@ -63,13 +71,15 @@ export default async function AnnouncePage({
             })}
       </p>
       {announcement.state === 'open' || recipients > 0 ? (
-        <InviteSubscribersCard
-          who={actor.id}
-          values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
-          recipients={recipients}
-          late={announcement.state === 'sent'}
-          action={announce}
-        />
+        <div className={cx(toAccept && 'second-choice')}>
+          <InviteSubscribersCard
+            who={actor.id}
+            values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
+            recipients={recipients}
+            late={announcement.state === 'sent'}
+            action={announce}
+          />
+        </div>
       ) : null}
     </Page>
   )

@@ -6,6 +6,7 @@ import { formatEmailRecipients } from '#components/events/guests/format-email-re
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
+import { InviteeGroups } from '#components/events/guests/invitee-groups.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
@@ -17,6 +18,7 @@ import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
+import { getInviteeGroups } from '#lib/events/invitations/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { paths } from '#lib/paths'
@@ -51,6 +53,7 @@ export default async function GuestsPage({
   const copied = addresses && guests.counts.all <= maxCopiedAddresses ? await getAllGuests(actor, id) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
+  const invitees = past ? [] : await getInviteeGroups(actor, id)
   const declines = guestToRemove?.state === 'to-approve'
   const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort } = listQuery
@@ -146,6 +149,7 @@ export default async function GuestsPage({
           {t('Import guests')}
         </ButtonLink>
       ) : null}
+      <InviteeGroups groups={invitees} />
       {mayChangeGuests ? (
         <Section title={t('Add a guest')} className="mt-12">
           <AddGuestForm action={add} eventId={id} separate={event.separateSeats} />

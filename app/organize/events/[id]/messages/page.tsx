@@ -22,6 +22,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 import { remind } from './actions.ts'
+import { TopicsLink } from './topics-link.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
 
@@ -54,6 +55,9 @@ export default async function MessagesPage({
                   })
                 : t('Review the email')}
             </TextLink>
+          </p>
+          <p className="mt-3 empty:hidden">
+            <TopicsLink eventId={id} />
           </p>
         </Section>
       ) : null}

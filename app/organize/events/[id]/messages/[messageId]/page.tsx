@@ -6,6 +6,7 @@ import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { getMessage } from '#lib/events/messages/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
@@ -19,7 +20,7 @@ export default async function MessagePage({
   const { id: eventId, messageId: id } = await params
   const actor = await requireMember(paths.organizeMessage(eventId, id))
   const { done, at, page } = await searchParams
-  const found = await getMessage(actor, { eventId, id, page: pageNumber.parse(page) })
+  const found = await getMessage(actor, { eventId, id, page: pageNumber.parse(page) }, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   const event = await getEventWithGuestCounts(actor, eventId)
   if (!event.ok) return refusedPage(event.failure)

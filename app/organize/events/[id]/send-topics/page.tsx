@@ -1,0 +1,63 @@
+import type { Metadata } from 'next'
+import type { ReactNode } from 'react'
+import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
+import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { Section } from '#components/layout/page.tsx'
+import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { EmptyState } from '#components/ui/empty-state.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { getTopicsMessage } from '#lib/events/messages/topics-message'
+import { getEventWithGuestCounts } from '#lib/events/pages/queries'
+import { mayEditEvents } from '#lib/events/policy'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { sendTopics } from './actions.ts'
+
+export const generateMetadata = (): Metadata => ({ title: t('Organize: send the topics'), robots: { index: false } })
+
+export default async function SendTopicsPage({
+  params,
+}: PageProps<'/organize/events/[id]/send-topics'>): Promise<ReactNode> {
+  const { id } = await params
+  const actor = await requireMember(paths.organizeSendTopics(id))
+  const event = await getEventWithGuestCounts(actor, id)
+  if (!event.ok) return refusedPage(event.failure)
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can email guests.'))
+
+  const offer = await getTopicsMessage(actor, id, readTopicTeaser)
+
+  return (
+    <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={undefined}>
+      <Section title={t('Send the topics')}>
+        {offer.ok ? (
+          <>
+            <MailPreview mail={offer.value.mail} />
+            <SingleButtonForm
+              action={sendTopics}
+              fields={{ id, topics: offer.value.topics }}
+              className="mt-6 grid justify-items-start gap-3"
+            >
+              <SubmitButton>
+                {t(
+                  'Send these topics to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered',
+                  { count: offer.value.recipients },
+                )}
+              </SubmitButton>
+              <p className="text-fine text-muted">
+                {tRich('Reminders will list them too. To leave a topic out, first hide it on <link>the board</link>.', {
+                  link: <TextLink href={paths.board(event.value.slug)} />,
+                })}
+              </p>
+            </SingleButtonForm>
+          </>
+        ) : (
+          <EmptyState>{offer.failure.message}</EmptyState>
+        )}
+      </Section>
+    </OrganizeEventLayout>
+  )
+}

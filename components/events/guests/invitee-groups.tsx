@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react'
+import { Section } from '#components/layout/page.tsx'
+import type { InviteeGroup } from '#lib/events/invitations/queries'
+import { t } from '#lib/translation/t'
+import { formatNumber } from '#lib/wording'
+
+/** The invited people who have no RSVP, in one fold for each answer. */
+export function InviteeGroups({ groups }: { groups: readonly InviteeGroup[] }): ReactNode {
+  if (groups.length === 0) return null
+
+  return (
+    <Section title={t('Also invited')} className="mt-12">
+      {groups.map(({ answer, count, people }) => (
+        <details key={answer} className="fold">
+          <summary>
+            {answer === 'declined' ? t('Can’t make it') : t('No answer')} ({formatNumber(count)})
+          </summary>
+          <ul className="mb-4 grid gap-1 wrap-anywhere">
+            {people.map(({ name, email }) => (
+              <li key={email}>
+                <bdi>{name}</bdi> <span className="text-muted">{email}</span>
+              </li>
+            ))}
+            {count > people.length ? <li>{t('and {count} more', { count: count - people.length })}</li> : null}
+          </ul>
+        </details>
+      ))}
+    </Section>
+  )
+}

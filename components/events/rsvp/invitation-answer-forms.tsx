@@ -1,0 +1,80 @@
+import type { ReactNode } from 'react'
+import { SeatAvailability } from '#components/events/seat-availability.tsx'
+import { TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { InvitationView } from '#lib/events/invitations/view'
+import type { Draft } from '#lib/http/form-drafts'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
+import { TimeZoneField } from './time-zone-field.tsx'
+
+type Props = { token: string; invitation: InvitationView; draft: Draft | null }
+
+/** What an invited person without an RSVP can answer. */
+export function InvitationAnswerForms(props: Props): ReactNode {
+  const { declined, forwarded } = props.invitation
+  if (declined) return <UndoDeclineForm token={props.token} getsNotes={declined.getsNotes} />
+
+  return (
+    <>
+      <SaveSeatForm {...props} />
+      {forwarded ? null : <DeclineForm {...props} />}
+    </>
+  )
+}
+
+function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
+  const { event, name, forwarded } = invitation
+
+  return (
+    <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
+      <TimeZoneField />
+      {name || forwarded ? null : (
+        <TextInput
+          scope="rsvp"
+          name="name"
+          label={t('Your name')}
+          autoComplete="name"
+          required
+          defaultValue={draft?.values.name}
+          errors={draft?.failure.fields?.name}
+        />
+      )}
+      <ExtraRsvpFields event={event} draft={draft} />
+      <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
+      <div className="flex flex-wrap justify-center gap-2 empty:hidden">
+        <SeatAvailability event={event} />
+      </div>
+    </form>
+  )
+}
+
+function DeclineForm({ token, invitation: { event } }: Props): ReactNode {
+  return (
+    <form method="post" action={paths.api.declineInvitation(token)}>
+      <input type="hidden" name="action" value="decline" />
+      <input type="hidden" name="startsAt" value={event.startsAt} />
+      <SubmitButton variant="quiet" wide>
+        {t('Can’t make it')}
+      </SubmitButton>
+    </form>
+  )
+}
+
+function UndoDeclineForm({ token, getsNotes }: { token: string; getsNotes: boolean }): ReactNode {
+  return (
+    <form method="post" action={paths.api.declineInvitation(token)} className="grid gap-4">
+      <input type="hidden" name="action" value="undo" />
+      <Notice title={t('You can’t make it. Thanks for telling us.')}>
+        {getsNotes
+          ? t('We’ll email you the notes, and nothing else about this date.')
+          : t('We won’t email you about this date again.')}
+      </Notice>
+      <SubmitButton variant="secondary" wide>
+        {t('Change my answer')}
+      </SubmitButton>
+    </form>
+  )
+}
