@@ -52,7 +52,7 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
   return (
     <section aria-labelledby="future-events" className="grid gap-2 py-2">
       <h2 id="future-events" className="text-lead">
-        {t('Want to come again?')}
+        {t('Future events')}
       </h2>
       <div className="flex flex-wrap gap-2">
         {options.map(({ choice, token }) => (

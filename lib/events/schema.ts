@@ -56,6 +56,13 @@ export const seatChoiceFields = {
   plusOnes: optional(plusOnes).describe('How many people the guest brings, up to the event’s limit.'),
 }
 
+export const nameChoiceFields = {
+  named: optionalBoolean.describe('Whether the event’s page may show the guest’s name.'),
+  alwaysNamed: optionalBoolean.describe(
+    'Whether their other upcoming events may too, except under the Chatham House Rule.',
+  ),
+}
+
 export const rsvpBody = z.object({
   name: label(tField('Your name'), 60),
   email: emailAddress,
@@ -80,7 +87,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     subscribe: optionalBoolean.describe(
       'Whether to subscribe to future events. Defaults to the choice in the RSVP form.',
     ),
-    named: optionalBoolean.describe('Whether the event’s page may show the guest’s name.'),
+    ...nameChoiceFields,
     timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
   }),
   z.object({
@@ -99,8 +106,8 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('accept') }).describe('Accepts the seats offered to a guest on the waitlist.'),
   z.object({ action: z.literal('party'), plusOnes }).describe('Changes the number of plus-ones.'),
   z
-    .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, named: optionalBoolean })
-    .describe('Replaces all answers, and saves `plusOnes` and `named` if they are sent.'),
+    .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, ...nameChoiceFields })
+    .describe('Replaces all answers, and saves `plusOnes`, `named` and `alwaysNamed` if they are sent.'),
   z
     .object({
       action: z.literal('switch'),

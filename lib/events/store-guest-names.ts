@@ -3,9 +3,17 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { maySeeEmailAddresses } from './policy.ts'
 
+/**
+ * SQL: whether the remembered choice of person `p` names them at event `e`. It is read each time and never copied to an RSVP,
+ * because the Chatham House Rule may be turned on after they got their seat.
+ */
+export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chathamHouse" AND e."overAt" > now()`
+
 /** SQL for the people who agreed to be named on an event's page, as a guest, a role holder or a moderator. */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
+  UNION SELECT r."personId" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" JOIN "Event" e ON e."id" = r."eventId"
+   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND NOT r."unnamed" AND ${rememberedNameApplies}
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
   UNION SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid AND "named")`
 
@@ -23,19 +31,13 @@ export async function listPublicGuestNames(eventId: string, limit: number): Prom
   return found.map(({ name }) => name)
 }
 
-export async function hasAgreedToBeNamed(eventId: string, personId: string): Promise<boolean> {
-  const found = await db().$queryRaw<unknown[]>`
-    SELECT 1 FROM ${agreedToBeNamed(eventId)} n WHERE n."personId" = ${personId}::uuid`
-  return found.length > 0
-}
-
 /** Saves whether a person's name is shown on the event's page, on their RSVP and on all their roles. */
 export async function setAgreedToBeNamed(
   tx: Tx,
   where: { eventId: string; personId: string },
   named: boolean,
 ): Promise<void> {
-  await tx.rsvp.updateMany({ where, data: { named } })
+  await tx.rsvp.updateMany({ where, data: { named, unnamed: !named } })
   await tx.eventRole.updateMany({ where, data: { named } })
   await tx.eventModerator.updateMany({ where, data: { named } })
 }

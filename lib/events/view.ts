@@ -129,3 +129,10 @@ export function toPublicEvent(event: EventPageView): PublicEvent {
   } = event
   return view
 }
+
+export type NameChoice = {
+  /** Whether the event's page may show the guest's name. */
+  named: boolean
+  /** Whether that is remembered for their other events. Null where it isn't asked, as under the Chatham House Rule. */
+  alwaysNamed: boolean | null
+}

@@ -21,6 +21,7 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     what: t('Whether members can find you in the search.'),
     columns: ['Person.findable', 'SearchItem.*'],
   },
+  { what: t('Whether you asked us to show your name at future events too.'), columns: ['Person.alwaysNamed'] },
   { what: t('How often you replaced the address of your own calendar.'), columns: ['Person.calendarGeneration'] },
   {
     what: t('Whether and when an organizer blocked you, and whether one hid your name.'),

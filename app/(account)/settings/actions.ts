@@ -11,6 +11,7 @@ import type { ProfileState } from '#components/people/profile-form.tsx'
 import { cookieName } from '#lib/auth/cookies'
 import { cookiesToDeleteAtSignOut } from '#lib/auth/sign-out-cookies'
 import { setOwnRegularStatus } from '#lib/events/regulars/commands'
+import { setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
 import { regularSwitch } from '#lib/events/series/schema'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
@@ -27,7 +28,7 @@ import {
   setOwnSearchVisibility,
   signOutEverywhere,
 } from '#lib/people/commands'
-import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/person/schema'
+import { addressBody, onOrOffBody, profileBody, sessionBody } from '#lib/people/person/schema'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 import type { Result } from '#lib/result'
@@ -98,9 +99,17 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 
 /** Turns on or off whether other members can find this person in the search. */
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, findableBody, {
+  return runForm(form, onOrOffBody, {
     command: (actor, { to }) => setOwnSearchVisibility(actor, to === 'on'),
     done: () => redirectToSettingsSection('search'),
+  })
+}
+
+/** Turns on or off whether the pages of the member's upcoming events name them. */
+export async function switchAlwaysNamed(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, onOrOffBody, {
+    command: (actor, { to }) => setOwnAlwaysNamed(actor, to === 'on'),
+    done: () => redirectToSettingsSection('named'),
   })
 }
 

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { PersonalCalendarFeed } from '#components/events/calendar/personal-calendar-feed.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
+import { AlwaysNamedSwitch } from '#components/events/rsvp/always-named-switch.tsx'
 import { AutoRsvpSwitches } from '#components/events/series/auto-rsvp-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { EmailChangeForm } from '#components/people/address/email-change-form.tsx'
@@ -20,6 +21,7 @@ import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
 import { getMyRsvps, getSeriesForRegularSignup } from '#lib/events/pages/queries'
 import { getModeratedEvents } from '#lib/events/roles/moderators'
+import { getIsAlwaysNamed } from '#lib/events/rsvp/name-choice'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
 import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#lib/people/account/queries'
@@ -35,6 +37,7 @@ import {
   leaveEverywhere,
   replaceCalendar,
   saveProfileForm,
+  switchAlwaysNamed,
   switchFindable,
   switchInvitations,
   switchRegular,
@@ -100,6 +103,9 @@ export default async function SettingsPage(): Promise<ReactNode> {
       ) : null}
       <Section title={t('Invitations to future events')} id="invitations">
         <InvitationEmailsSwitch subscribed={subscribed === true} action={switchInvitations} />
+      </Section>
+      <Section title={t('Your name at events')} id="named">
+        <AlwaysNamedSwitch isOn={await getIsAlwaysNamed(actor)} action={switchAlwaysNamed} />
       </Section>
       <Section title={t('Search')} id="search">
         <SearchVisibilitySwitch findable={findable} action={switchFindable} />

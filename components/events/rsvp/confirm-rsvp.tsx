@@ -13,7 +13,7 @@ import { KnownEmailNotice, RsvpForSecondPersonForm } from './known-email-notice.
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
-import { ShowNameCheckbox } from './show-name-checkbox.tsx'
+import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes: number): string {
@@ -160,9 +160,6 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
                 topicLabel={t('What should we talk about?')}
               />
             ) : null}
-            {link.mayActForGuest ? (
-              <ShowNameCheckbox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} />
-            ) : null}
             {link.subscribe ? (
               <>
                 {/* Browsers send nothing for an unchecked checkbox, so this field sends "off" instead. */}
@@ -185,6 +182,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
           defaultChecked={link.plusOnes > (link.known?.rsvp?.plusOnes ?? 0)}
         />
       ) : null}
+      <ShowNameFields choice={link.nameChoice} draft={draft} />
       <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
     </RsvpActionForm>
   )

@@ -8,6 +8,7 @@ import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
+import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 type Props = { token: string; invitation: InvitationView; draft: Draft | null }
@@ -26,7 +27,7 @@ export function InvitationAnswerForms(props: Props): ReactNode {
 }
 
 function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
-  const { event, name, forwarded } = invitation
+  const { event, name, named, forwarded } = invitation
 
   return (
     <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
@@ -43,6 +44,7 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
         />
       )}
       <ExtraRsvpFields event={event} draft={draft} />
+      <ShowNameFields choice={{ named, alwaysNamed: null }} draft={draft} />
       <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
       <div className="flex flex-wrap justify-center gap-2 empty:hidden">
         <SeatAvailability event={event} />

@@ -16,6 +16,7 @@ import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoCancelPromptTexts } from '#lib/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/rules-guest-state'
 import { isFull } from '#lib/events/seats-and-waitlist/view'
+import type { NameChoice } from '#lib/events/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft, SentForm } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
@@ -27,6 +28,7 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
+import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
@@ -40,6 +42,8 @@ export type RsvpCardProps = {
     name: string
     acts: MemberRsvpActions
     subscribed: boolean
+    /** Null if they have an RSVP already. */
+    nameChoice: NameChoice | null
     /** The URL of the member’s RSVP, if they have one. */
     link: string | null
     /** The roles that the member gives up by canceling the RSVP. */
@@ -189,7 +193,7 @@ function RsvpCardBody({
 
 function MemberRsvp({
   event,
-  member: { name, acts, subscribed, link, roles },
+  member: { name, acts, subscribed, nameChoice, link, roles },
   full,
   draft,
 }: {
@@ -241,6 +245,7 @@ function MemberRsvp({
       {mine && isEndedByOrganizer(mine.state) ? <RsvpRejectedNotice state={mine.state} /> : null}
       <p>{tRich('You’re signed in as {name}. One click does it.', { name: <strong dir="auto">{name}</strong> })}</p>
       <ExtraRsvpFields event={event} draft={draft} />
+      <ShowNameFields choice={nameChoice} draft={draft} />
       {subscribed ? null : (
         <Checkbox
           scope="rsvp"

@@ -29,7 +29,7 @@ import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
-import { ShowNameCheckbox } from './show-name-checkbox.tsx'
+import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
 
 export type RsvpLinkCardProps = {
@@ -243,9 +243,6 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const most = Math.max(plusOnes, currentPlusOnes)
   if (most === 0 && questions.length === 0 && !link.mayActForGuest) return null
 
-  const named = draft?.values.named
-  const isNamed = named ? named !== 'off' : link.named
-
   return (
     <RsvpActionForm token={token} action="save">
       <PlusOnesField
@@ -254,7 +251,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
         errors={draft?.failure.fields?.plusOnes}
       />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
-      {link.mayActForGuest ? <ShowNameCheckbox checked={isNamed} /> : null}
+      <ShowNameFields choice={link.nameChoice} draft={draft} />
       <SubmitButton variant="secondary" wide>
         {t('Save')}
       </SubmitButton>

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
-import { answers, seatChoiceFields } from '#lib/events/schema'
+import { answers, nameChoiceFields, seatChoiceFields } from '#lib/events/schema'
 import { clearable, id, label, optional, prose } from '#lib/text'
 import { t, tField, tLater } from '#lib/translation/t'
 
@@ -33,6 +33,8 @@ export const invitationBody = z.object({
   name: optional(label(tField('Your name'), 60)).describe('Ignored if the subscriber already has a name.'),
   ...seatChoiceFields,
   ...answers,
+  // Without `alwaysNamed`: an invitation may have been forwarded, so it decides nothing about other events.
+  named: nameChoiceFields.named,
   timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
 })
 export type InvitationInput = z.output<typeof invitationBody>

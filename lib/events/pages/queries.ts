@@ -22,6 +22,7 @@ import { hasFewerReminders } from '#lib/events/reminders/store'
 import { checkMaySeeGuests } from '#lib/events/roles/queries'
 import type { EventRole } from '#lib/events/roles/rules'
 import { listRolesLostOnCancel } from '#lib/events/roles/store'
+import { readNameChoice } from '#lib/events/rsvp/name-choice'
 import { previewCancellationUndo } from '#lib/events/rsvp/queries-undo-cancellation'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp/store'
 import type { UndoView } from '#lib/events/rsvp/view-undo-cancellation'
@@ -40,8 +41,7 @@ import { shouldAskIfStillComing } from '#lib/events/rules-reminders'
 import type { Answer } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
-import { hasAgreedToBeNamed } from '#lib/events/store-guest-names'
-import type { EventPageView } from '#lib/events/view'
+import type { EventPageView, NameChoice } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -175,8 +175,8 @@ export type RsvpLinkView = {
   first: boolean
   /** Whether this visitor may change the name and propose a topic. People with an account have to sign in for that. */
   mayActForGuest: boolean
-  /** Whether the guest agreed to be named on the event's page. Always false unless `mayActForGuest`. */
-  named: boolean
+  /** Null unless `mayActForGuest`. */
+  nameChoice: NameChoice | null
   /** Whether to ask "Still coming?". */
   asksStillComing: boolean
 }
@@ -214,7 +214,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     place: event.mine?.place ?? null,
     first,
     mayActForGuest,
-    named: mayActForGuest && person !== null && (await hasAgreedToBeNamed(event.id, person.id)),
+    nameChoice: mayActForGuest ? await readNameChoice(db(), event.id, person?.id ?? null) : null,
     asksStillComing: await asksIfStillComing(rsvp, row),
   })
 }

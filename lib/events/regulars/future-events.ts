@@ -25,8 +25,9 @@ const tokenScopeOf = (email: string, choice: FutureEventsChoice): TokenScope => 
 export type FutureEventsOption = { choice: FutureEventsChoice; token: string }
 
 /**
- * What to offer a guest who has just saved a seat. So that they are asked once, invitations come only with their first
- * RSVP, and the series only with their first RSVP in it. People who unsubscribed are offered nothing.
+ * What to offer a guest who has just saved a seat. Invitations come only with their first RSVP. The series comes with
+ * their first RSVP in it, and once more after that event, when they know what it is like.
+ * People who unsubscribed are offered nothing.
  * @param email - the caller must have checked that the viewer has a session or an emailed link of this address
  */
 export async function getFutureEventsOptions(
@@ -37,10 +38,11 @@ export async function getFutureEventsOptions(
   const [seat] = await db().$queryRaw<({ id: string; createdAt: Date } & Record<FutureEventsChoice, boolean>)[]>`
     ${prepared} SELECT r."id", r."createdAt",
            earlier."all" = 0 AND NOT EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email") AS "invitations",
-           earlier."inSeries" = 0 AND e."seriesId" IS NOT NULL AND NOT EXISTS (
+           (earlier."inSeries" = 0 OR earlier."inSeries" = 1 AND earlier."areOver") AND e."seriesId" IS NOT NULL AND NOT EXISTS (
              SELECT 1 FROM "SeriesRegular" g WHERE g."seriesId" = e."seriesId" AND g."personId" = p."id") AS "series"
       FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" JOIN "Event" e ON e."id" = r."eventId",
-           LATERAL (SELECT count(*) AS "all", count(*) FILTER (WHERE oe."seriesId" = e."seriesId") AS "inSeries"
+           LATERAL (SELECT count(*) AS "all", count(*) FILTER (WHERE oe."seriesId" = e."seriesId") AS "inSeries",
+                           bool_and(oe."overAt" <= r."createdAt") FILTER (WHERE oe."seriesId" = e."seriesId") AS "areOver"
               FROM "Rsvp" o JOIN "Event" oe ON oe."id" = o."eventId"
              WHERE o."personId" = p."id" AND o."createdAt" < r."createdAt" AND o."importedFrom" IS NULL) earlier
      WHERE p."email" = ${email} AND e."id" = ${eventId}::uuid AND r."status" = 'going' AND NOT has_unsubscribed(p."email")`

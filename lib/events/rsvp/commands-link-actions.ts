@@ -48,7 +48,7 @@ async function runNonConfirmLinkAction(
 ): Promise<Result<RsvpActionResult>> {
   if (input.action === 'change') return saveNameAndTopicByLink(actor, token, input, visit)
   if (input.action === 'save')
-    return saveNameAndTopicByLink(actor, token, { named: input.named }, visit, (tx) =>
+    return saveNameAndTopicByLink(actor, token, { named: input.named, alwaysNamed: input.alwaysNamed }, visit, (tx) =>
       saveAnswersAndPlusOnes(tx, token, input),
     )
   if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)

@@ -5,10 +5,10 @@ import { mayLinkActForGuest } from '#lib/events/rules'
 import { type GuestTopics, saveTopicUntilRsvpApproved } from '#lib/events/seats-and-waitlist/pending-topics'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findRsvp } from '#lib/events/store'
-import { setAgreedToBeNamed } from '#lib/events/store-guest-names'
 import { savePersonNameAndTimeZone } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { type NameChoiceInput, saveNameChoice } from './name-choice.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
@@ -21,12 +21,10 @@ export const noSession: RsvpActionResult = { session: null }
 
 export const notApproved = () => fail('forbidden', 'not-approved', t('You need an approved RSVP to add topics.'))
 
-export type GuestProfileInput = {
+export type GuestProfileInput = NameChoiceInput & {
   id?: string | undefined
   name?: string | undefined
   topic?: string | undefined
-  /** Whether the event's page may show the guest's name. */
-  named?: boolean | undefined
 }
 
 /** Saves a guest's name and consent to be named, and proposes their topic, if the link's holder may act for them. */
@@ -34,20 +32,24 @@ export async function saveGuestNameAndTopic(
   tx: Tx,
   actor: Actor,
   person: Person,
-  { id, name = person.name, topic, named }: GuestProfileInput,
+  { id, name = person.name, topic, named, alwaysNamed }: GuestProfileInput,
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
   // Hiding the guest's name needs no sign-in: anyone who has the RSVP link may do it.
-  if (named === false) await setAgreedToBeNamed(tx, at, false)
-  if (name === person.name && !topic && !named) return ok(null)
+  if (name === person.name && !topic && !named && !alwaysNamed) {
+    await saveNameChoice(tx, at, { named, alwaysNamed })
+    return ok(null)
+  }
+
   const isTheirs = actor.kind === 'member' && actor.id === person.id
   const { hasSignedIn, nameHidden } = person
   if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
     return fail('forbidden', 'sign-in-for-that', t('Sign in first to change or show your name, or to propose a topic.'))
   await savePersonNameAndTimeZone(tx, person.id, { name })
-  if (named) await setAgreedToBeNamed(tx, at, true)
+  await saveNameChoice(tx, at, { named, alwaysNamed })
   if (!topic) return ok(null)
+
   const { eventId: boardId, commandId } = call
   // Lock the event, so that no organizer approves the RSVP between this read and saving the topic. Approval posts the
   // waiting topics, so a topic saved just after it would never be posted.

@@ -40,6 +40,7 @@ import { personBlockedError } from '#lib/people/person/rules'
 import { lockPerson } from '#lib/people/person/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { type NameChoiceInput, saveNameChoice } from './name-choice.ts'
 import { cancelRsvpRow, createRsvpRequest, findRsvpLink, queuedAtForFrontOfWaitlist, type RsvpLink } from './store.ts'
 
 /** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
@@ -91,7 +92,7 @@ export async function requestRsvp(
 export async function rsvpAsMember(
   actor: Actor,
   eventId: string,
-  input: OwnSeatChoices = {},
+  input: OwnSeatChoices & NameChoiceInput = {},
 ): Promise<Result<'going' | 'waitlisted'>> {
   if (actor.kind !== 'member') return signInFirst()
 
@@ -107,7 +108,10 @@ export async function rsvpAsMember(
         email: actor.email,
         rsvpId: newId(),
       })
-      return done.ok ? ok(done.value.status) : done
+      if (!done.ok) return done
+
+      await saveNameChoice(tx, { eventId, personId: actor.id }, input)
+      return ok(done.value.status)
     }),
   )
 }

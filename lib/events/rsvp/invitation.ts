@@ -22,6 +22,7 @@ import { ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { rsvpAsMember } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
+import { readNameChoice, saveNameChoice } from './name-choice.ts'
 
 // Invitations get forwarded, so an invitation's link can create an RSVP, but not change one. The links that do
 // are emailed to the guest's own address.
@@ -55,7 +56,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   if (!invited) return invalidLinkError()
   const member = forwardedMemberOf(actor, invited)
   const guest = member ?? invited
-  const [event, { name, state }] = await Promise.all([
+  const [event, { name, state, personId }] = await Promise.all([
     readEventById(invited.eventId),
     readInviteeRsvpState(invited.eventId, guest),
   ])
@@ -69,6 +70,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
     email: guest.email,
     name,
     state,
+    named: !state && personId !== null && (await readNameChoice(db(), event.id, personId)).named,
     declined: state || member ? null : await readDecline(invited),
     closed: possible.ok ? null : possible.failure.message,
   })
@@ -83,10 +85,14 @@ async function readDecline({ eventId, email }: Invited): Promise<InvitationView[
 async function readInviteeRsvpState(
   eventId: string,
   { email, name }: Pick<Invited, 'email' | 'name'>,
-): Promise<Pick<InvitationView, 'name' | 'state'>> {
+): Promise<Pick<InvitationView, 'name' | 'state'> & { personId: string | null }> {
   const person = await findPersonByEmail(db(), email)
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
-  return { name: person?.name || name, state: rsvp && invitationStateOf(guestState(rsvp, person)) }
+  return {
+    name: person?.name || name,
+    state: rsvp && invitationStateOf(guestState(rsvp, person)),
+    personId: person?.id ?? null,
+  }
 }
 
 /**
@@ -203,5 +209,10 @@ async function acceptInvitations(
     guests.push({ ...input, personId: person.id, email, rsvpId: newId() })
   }
   const admitted = await seatOrWaitlistGuests(tx, seats, guests)
-  return admitted.ok ? ok(people.map((one) => ({ created: isNew(one) }))) : admitted
+  if (!admitted.ok) return admitted
+
+  for (const { person, input } of people.filter(isNew))
+    await saveNameChoice(tx, { eventId, personId: person.id }, { named: input.named })
+
+  return ok(people.map((one) => ({ created: isNew(one) })))
 }

@@ -59,7 +59,7 @@ export const profileBody = z.object({
 })
 
 /** The switch that lets members find a person in the search. */
-export const findableBody = z.object({ to: z.enum(['on', 'off']) })
+export const onOrOffBody = z.object({ to: z.enum(['on', 'off']) })
 
 export const nameBody = z.object({ personId: id, name: z.enum(['hidden', 'shown']) })
 

@@ -53,6 +53,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: signedIn,
     send: ({ series }) => ({ seriesId: series, to: 'off' }),
   },
+  '(account)/settings/actions.ts switchAlwaysNamed': { cells: signedIn, send: () => ({ to: 'off' }) },
   '(account)/settings/actions.ts switchFindable': { cells: signedIn, send: () => ({ to: 'off' }) },
   '(account)/settings/actions.ts replaceCalendar': { cells: signedIn, send: () => ({}) },
   '(account)/settings/actions.ts callOffAddress': { cells: anybody, plain: true, uncounted: true },

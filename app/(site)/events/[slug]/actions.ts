@@ -12,7 +12,7 @@ import { setOwnRegularStatus } from '#lib/events/regulars/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { answers, seatModes } from '#lib/events/schema'
+import { answers, nameChoiceFields, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import type { SeatChoices } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { currentActor, currentBrowserHash } from '#lib/http/current-request'
@@ -32,6 +32,7 @@ const rsvpForm = z.object({
   mode: z.enum(seatModes).optional(),
   plusOnes: plusOnes.optional(),
   ...answers,
+  ...nameChoiceFields,
   /** The browser’s time zone, for times in emails. */
   timeZone: optional(timeZone).catch(undefined),
   subscribe: optionalBoolean,

@@ -5,8 +5,10 @@ import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links/m
 import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#lib/events/pages/queries'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
+import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
+import { isActiveRsvp } from '#lib/events/rules-guest-state'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import type { EventAccess } from '#lib/events/venue/api'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue/venue'
@@ -48,6 +50,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     site: currentSite(),
     gathering: getTopicsAndGuests(actor, event.id),
     subscribed: getIsSubscribed(actor),
+    nameChoice: over || isActiveRsvp(event.mine?.state) ? null : getOwnNameChoice(actor, event.id),
     rsvpDraft: currentFormDraft('rsvp', query.draft),
     resendDraft: currentFormDraft('rsvp-again', query.draft),
     rsvpLink: getMyRsvpLink(actor, event),

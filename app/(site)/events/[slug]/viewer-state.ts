@@ -85,6 +85,7 @@ function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProp
     name: actor.name,
     acts: actions,
     subscribed: page.subscribed ?? false,
+    nameChoice: page.nameChoice,
     link: page.rsvpLink,
     // The roles that the member would lose by canceling. Moderators keep their role.
     roles: page.roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),

@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react'
+import { Checkbox } from '#components/ui/field.tsx'
+import type { NameChoice } from '#lib/events/view'
+import type { Draft } from '#lib/http/form-drafts'
+import { t } from '#lib/translation/t'
+
+/** Asks whether the event's page may name the guest. Once they say yes, it offers to remember that. */
+export function ShowNameFields({ choice, draft }: { choice: NameChoice | null; draft: Draft | null }): ReactNode {
+  if (!choice) return null
+
+  const isChecked = (name: keyof NameChoice) =>
+    draft?.values[name] ? draft.values[name] !== 'off' : choice[name] === true
+
+  return (
+    <div className="group/name grid gap-3">
+      {/* Browsers send nothing for an unchecked checkbox, so the hidden fields send "off" instead. */}
+      <input type="hidden" name="named" value="off" />
+      <Checkbox name="named" label={t('Show my name on the event’s page')} defaultChecked={isChecked('named')} />
+      {choice.alwaysNamed === null ? null : (
+        <div className="hidden group-has-checked/name:block">
+          <input type="hidden" name="alwaysNamed" value="off" />
+          <Checkbox
+            name="alwaysNamed"
+            label={t('Show it at future events too')}
+            defaultChecked={isChecked('alwaysNamed')}
+          />
+        </div>
+      )}
+    </div>
+  )
+}
