@@ -347,7 +347,8 @@ async function readThanks() {
   for (const guest of tally.seats) {
     const thanks = await guest.mail(/^Thanks for coming/)
     tally.expectInMail(guest, thanks)
-    tally.expectVotesIn(thanks.text)
+    expect(thanks.text).toContain(takeaway)
+    expect(thanks.text).not.toContain(note)
   }
 
   // Ivan has rated on his laptop already.

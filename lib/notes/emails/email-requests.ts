@@ -21,7 +21,8 @@ import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { notesRequestTokenScope } from './api.ts'
-import { nextEventBlocks, notesMailBlocks } from './mail-thanks.ts'
+import { notesMailBlocks } from './mail-requested-notes.ts'
+import { nextEventBlocks } from './mail-thanks.ts'
 
 /**
  * Stores a request to get an event's notes, and emails a link to confirm it (rule 4 in docs/architecture.md). It treats
@@ -151,7 +152,8 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       site,
       [
         { text: t('Here are the notes you asked for.') },
-        ...(await notesMailBlocks(event, notes, site.hourCycle, await nextEventBlocks(event, site.hourCycle))),
+        ...(await notesMailBlocks(event, notes, site.hourCycle)),
+        ...(await nextEventBlocks(event, site.hourCycle)),
       ],
       t('You got this email because you asked for these notes.'),
     )

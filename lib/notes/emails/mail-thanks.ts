@@ -9,33 +9,19 @@ import { countAttendance, hasAttended } from '#lib/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/feedback/schema'
 import { findGuestForFeedback, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/feedback/store'
 import { readEventUrlForGuest, readRsvpButtonForGuest } from '#lib/events/invitations/mail'
-import { readEventCard } from '#lib/events/mail-parts/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
-import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
-import { textOf } from '#lib/markdown/excerpt'
+import { isolateBidi, type MailBlock, type MailLink, renderMail } from '#lib/mail/render-html-and-text'
 import { readEventWithNotes, wereNotesEmailedBefore } from '#lib/notes/store'
 import { takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
-import type { NotesExtras } from '#lib/notes/view'
+import { type NotesExtras, topicTitlesOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
-import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 
-/** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
-const maxNotesLength = 8_000
-
-/** The beginning of the notes, up to the last whole paragraph or list that fits. */
-function truncateNotes(tree: Root): Root {
-  let length = 0
-  const fits = tree.children.findIndex((node) => {
-    length += textOf(node).length
-    return length > maxNotesLength
-  })
-  return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
-}
+const maxHighlights = 3
 
 /** The email blocks that say when the next event is. A `guest` without an RSVP to it also gets an RSVP button. */
 export async function nextEventBlocks(
@@ -55,41 +41,27 @@ export async function nextEventBlocks(
   return [{ text, links: [{ label: t('See the next event'), url }] }]
 }
 
-/** The takeaways, then `beforeNotes`, then the event's card and the notes themselves. */
-export async function notesMailBlocks(
-  event: Event,
-  { tree, extras }: { tree: Root; extras: NotesExtras },
-  hourCycle: HourCycle,
-  beforeNotes: MailBlock[] = [],
-): Promise<MailBlock[]> {
-  const { siteUrl } = env()
-  const beginning = truncateNotes(tree)
-  const card = await readEventCard(db(), event.id, { hourCycle })
-  // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
-  const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
-  const takeaways = takeawaysWithTopicsOf(tree, 3).map(
+/** The first takeaways of the notes, or their first topics if they have no takeaways. */
+function highlightBlocks(tree: Root): MailBlock[] {
+  const takeaways = takeawaysWithTopicsOf(tree, maxHighlights).map(
     ({ text, topic }) =>
       cutAtWord(text, 300) + (topic ? `\n${t('On “{topic}”', { topic: cutAtWord(topic, 100) })}` : ''),
   )
-  return [
-    ...(takeaways.length > 0 ? [{ heading: t('Takeaways'), notes: takeaways }] : []),
-    ...beforeNotes,
-    ...(beforeNotes.length > 0 ? [{ text: t('Here’s what we talked about:') }] : []),
-    extras.photos.length > 0 ? { ...card, cover: photo } : card,
-    { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
-    {
-      text: beginning === tree ? t('Want to share the notes?') : t('There’s more.'),
-      links: [
-        {
-          label: beginning === tree ? t('Open them on our site') : t('Read all the notes'),
-          url: siteUrl + paths.notes(event.slug),
-        },
-      ],
-    },
-  ]
+  if (takeaways.length > 0) return [{ heading: t('Takeaways'), notes: takeaways }]
+
+  const topics = topicTitlesOf(tree)
+    .slice(0, maxHighlights)
+    .map((title) => cutAtWord(title, 300))
+  return topics.length > 0 ? [{ heading: t('Here’s what we talked about:'), notes: topics }] : []
 }
 
-/** The email that thanks a guest, with the notes. Not sent if the notes were unpublished meanwhile. */
+/** The links to an event's notes, with this label, and to its recording if there is one. */
+export function notesAndRecordingLinks(label: string, { slug }: Event, { recordingUrl }: NotesExtras): MailLink[] {
+  const notes = { label, url: env().siteUrl + paths.notes(slug) }
+  return recordingUrl ? [notes, { label: t('Watch the recording'), url: recordingUrl }] : [notes]
+}
+
+/** The email that thanks a guest and links to the notes. Not sent if the notes were unpublished meanwhile. */
 export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
   'event-thanks': async ({ rsvpId }, to) => {
     const rsvp = await findGuestForFeedback(db(), rsvpId)
@@ -112,9 +84,12 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const aboutNotes = alreadySent ? t('We’ve already sent you the notes.') : t('The notes are below.')
     const nextSteps = [
       ...(await nextEventBlocks(event, site.hourCycle, { id: rsvp.personId, email: to })),
+      {
+        text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
+        links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
+      },
       {
         text: uncounted
           ? t('Were you there? Then tell us whether the hour was worth your time.')
@@ -130,8 +105,9 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       uncounted ? t('Notes: {title}', { title }) : t('Thanks for coming: {title}', { title }),
       site,
       [
-        { text: `${uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.')} ${aboutNotes}` },
-        ...(alreadySent ? nextSteps : await notesMailBlocks(event, notes, site.hourCycle, nextSteps)),
+        { text: uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.') },
+        ...(alreadySent ? [] : highlightBlocks(notes.tree)),
+        ...nextSteps,
         ...((await findActiveSubscriptionId(db(), to))
           ? []
           : [

@@ -6,7 +6,7 @@ import { announcementMail } from '#lib/events/invitations/mail'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/editing/commands-with-history'
-import { notesMailBlocks } from '#lib/notes/emails/mail-thanks'
+import { notesMailBlocks } from '#lib/notes/emails/mail-requested-notes'
 import { readEventWithNotes } from '#lib/notes/store'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
@@ -44,4 +44,16 @@ it('links an invitation to what the event’s page links to, after something els
   const { searchParams } = lastTimeIn(await announcementMail(event, null, []))
   const path = await getWikiLinkPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
   expect(path).toBe(`/notes/${earlier.slug}`)
+})
+
+it('emails requested notes with their cover, each takeaway once, and the recording', async () => {
+  const event = await aChat(1, '## Clocks\n\n- They **drift**.\n\n### Takeaways\n\n- Use a counter')
+  await db().notes.updateMany({ data: { recordingUrl: 'https://video.example.org/4' } })
+  const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes ?? expect.unreachable()
+
+  const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesMailBlocks(event, notes, 'h12'), '')
+  expect(mail.html).toContain('<strong>drift</strong>')
+  expect(mail.html).toContain(`/covers/${event.id}"`)
+  expect(mail.text.match(/Use a counter/g)).toHaveLength(1)
+  expect(mail.text).toContain('Watch the recording:\nhttps://video.example.org/4')
 })

@@ -17,9 +17,9 @@ import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 const thanked = async () => (await queued()).filter((mail) => mail.startsWith('event-thanks'))
 const markdown = '## Clocks\n\n- They **drift**.'
 
-async function publish(olga: Awaited<ReturnType<typeof aMember>>, event: Event): Promise<void> {
+async function publish(olga: Awaited<ReturnType<typeof aMember>>, event: Event, text = markdown): Promise<void> {
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
-  valued(await publishNotes(olga, event.id, { markdown, revision }))
+  valued(await publishNotes(olga, event.id, { markdown: text, revision }))
 }
 
 /** A past event with notes, an organizer, and these guests. */
@@ -53,9 +53,43 @@ it('thanks each guest once when the notes are published', async () => {
   expect(await thanked()).toEqual(['event-thanks ana@example.org', 'event-thanks bo@example.org'])
   const [mail] = await mailbox('ana@example.org')
   expect(mail?.subject).toBe('Thanks for coming: Clocks')
-  expect(mail?.html).toContain('<strong>drift</strong>')
-  expect(mail?.html).toContain(`/covers/${event.id}"`)
-  expect(mail?.text).toContain('- They drift.')
+})
+
+/** The text of a guest's thank-you for these notes, with a next event ahead. */
+async function thankYouFor(text: string, recordingUrl: string | null = null) {
+  const { olga, event } = await aPastEvent(['Ana'])
+  await anEvent()
+  await publish(olga, event, text)
+  await db().notes.updateMany({ data: { recordingUrl } })
+
+  await emailNotesToGuests(event.id)
+  await deliver()
+  return { slug: event.slug, text: (await mailbox('ana@example.org'))[0]?.text ?? '' }
+}
+
+it('has each takeaway once, then the button, then links to the notes, the recording and the rating', async () => {
+  const recording = 'https://video.example.org/4'
+  const { slug, text } = await thankYouFor(`${markdown}\n\n### Takeaways\n\n- Use a counter`, recording)
+
+  const parts = ['Use a counter', 'Save my seat', `/notes/${slug}`, recording, 'Rate the event']
+  expect(text.match(new RegExp(parts.join('|'), 'g'))).toEqual(parts)
+  expect(text).not.toContain('drift')
+})
+
+it('names the first three topics if the notes have no takeaways', async () => {
+  const { text } = await thankYouFor(
+    ['Raft', 'Paxos', 'Zab', 'Gossip'].map((title) => `## ${title}\n\n- Hard`).join('\n\n'),
+  )
+
+  expect(text).toMatch(/what we talked about.*Raft.*Paxos.*Zab.*Read the notes/s)
+  expect(text).not.toMatch(/Gossip|Hard|Takeaways|recording/)
+})
+
+it('only links to notes that have neither takeaways nor topics', async () => {
+  const { slug, text } = await thankYouFor('We had tea.')
+
+  expect(text).toContain(`/notes/${slug}`)
+  expect(text).not.toMatch(/talked about|Takeaways/)
 })
 
 it('thanks only those for coming who were counted, if anyone was', async () => {

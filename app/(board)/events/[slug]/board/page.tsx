@@ -109,7 +109,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         joinAddress: joinCode && shareableSiteUrl(env()) + paths.joinBoard(joinCode),
       }}
       afterward={
-        // Guests with a seat don't need the form that requests the notes: their thank-you email brings the notes.
+        // Guests with a seat don't need the form that requests the notes: their thank-you email links to them.
         going || seat?.state === 'going' || moderates || view.cancelled ? null : (
           <EmailMeTheNotesForm
             slug={slug}

@@ -1,0 +1,51 @@
+import type { Root } from 'hast'
+import { visitor } from '#lib/auth/actor'
+import type { HourCycle } from '#lib/date-format'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { readEventCard } from '#lib/events/mail-parts/mail'
+import type { MailBlock } from '#lib/mail/render-html-and-text'
+import { textOf } from '#lib/markdown/excerpt'
+import type { NotesExtras } from '#lib/notes/view'
+import { paths } from '#lib/paths'
+import { resolveLinks } from '#lib/resources/mentions/queries'
+import { t } from '#lib/translation/t'
+import { notesAndRecordingLinks } from './mail-thanks.ts'
+
+/** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
+const maxNotesLength = 8_000
+
+/** The beginning of the notes, up to the last whole paragraph or list that fits. */
+function truncateNotes(tree: Root): Root {
+  let length = 0
+  const fits = tree.children.findIndex((node) => {
+    length += textOf(node).length
+    return length > maxNotesLength
+  })
+  return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
+}
+
+/** The event's card and the notes themselves, for someone who asked to get them by email. */
+export async function notesMailBlocks(
+  event: Event,
+  { tree, extras }: { tree: Root; extras: NotesExtras },
+  hourCycle: HourCycle,
+): Promise<MailBlock[]> {
+  const { siteUrl } = env()
+  const card = await readEventCard(db(), event.id, { hourCycle })
+  // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
+  const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
+
+  const beginning = truncateNotes(tree)
+  const isWhole = beginning === tree
+
+  return [
+    extras.photos.length > 0 ? { ...card, cover: photo } : card,
+    { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
+    {
+      text: isWhole ? t('Want to share the notes?') : t('There’s more.'),
+      links: notesAndRecordingLinks(isWhole ? t('Open them on our site') : t('Read all the notes'), event, extras),
+    },
+  ]
+}
