@@ -52,9 +52,15 @@ const readersTime = new RegExp(
   'g',
 )
 
-/** Text without the reader's time. Only scripts write the @ of the organizers' address. */
+/** Text without the reader's time. Only scripts write the @ of the organizers' address, and know of a share sheet. */
 const flat = (text: string) =>
-  text.replace(/\s+/g, ' ').replace(readersTime, ' ').replaceAll(' (at) ', '@').replace(/ +/g, ' ').trim()
+  text
+    .replace(/\s+/g, ' ')
+    .replace(readersTime, ' ')
+    .replaceAll(' (at) ', '@')
+    .replace('this? Copy link', 'this? Share')
+    .replace(/ +/g, ' ')
+    .trim()
 
 /** The visible text of the page, and that of the HTML as it was served, which is what people without JavaScript read. */
 async function words(page: Page, served: string): Promise<{ now: string; before: string }> {

@@ -7,6 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
 import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
+import { ShareButton } from '#components/ui/share-button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { formatUpcomingDay } from '#lib/date-format'
@@ -27,6 +28,8 @@ const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
 
 function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
   const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
+  const hasProposed = useBoard(({ me }) => Boolean(me?.topics.length))
+
   return (
     <p className="board-line">
       {/* A browser may spell the day differently from the server. */}
@@ -34,6 +37,8 @@ function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
       <a href={rsvpPathOf(event)} className="text-link">
         {hasRsvp || event.rsvpsClosed ? t('Event details') : t('Save a seat')}
       </a>
+      {/* It names no topic, which would reveal the author of an anonymous one. */}
+      {hasProposed && !event.rsvpsClosed ? <ShareButton path={paths.event(event.slug)} title={event.title} /> : null}
     </p>
   )
 }

@@ -8,6 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -160,6 +161,9 @@ function RsvpCardBody({
           <NotYouButton slug={event.slug} />
         </div>
         <InvitedRsvpStatus state={remembered.state} />
+        {remembered.state === 'going' && !event.rsvpsClosed ? (
+          <SharePrompt path={paths.event(event.slug)} title={event.title} />
+        ) : null}
       </div>
     )
   // Visitors get the form. So does a member whose RSVP for another person was rejected, so that they can correct it. An
@@ -222,6 +226,9 @@ function MemberRsvp({
           <ButtonLink href={link} variant="secondary" plain wide>
             {t('View or change my RSVP')}
           </ButtonLink>
+        ) : null}
+        {mine.state === 'going' && !event.rsvpsClosed ? (
+          <SharePrompt path={paths.event(event.slug)} title={event.title} />
         ) : null}
         {event.series?.regular ? (
           <p className="text-fine text-muted">

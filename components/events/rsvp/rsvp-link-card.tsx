@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -156,6 +157,9 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       )}
       {props.futureEvents}
       {ticket ? <CheckInQrCode address={ticket} /> : null}
+      {link.state === 'going' && !event.rsvpsClosed ? (
+        <SharePrompt path={paths.event(event.slug)} title={event.title} />
+      ) : null}
       <ChangeMyRsvp {...props} />
       {asksStillComing || mayDeclineOffer ? null : cancelForm}
     </>

@@ -80,3 +80,13 @@ it('shows a remembered seat also after the deadline, but not at a canceled or pa
   for (const change of [{ past: true }, { event: changed({ status: 'cancelled' }) }])
     expect(shown({ ...guest, ...change })).not.toMatch(/Ana|Your seat/)
 })
+
+it('offers Share to a guest with a seat, while others can still RSVP', () => {
+  const offersShare = (change: object) => shown(change).includes('>Share<')
+  const going = { ...event, mine: { state: 'going' } }
+
+  expect(offersShare({ event: going })).toBe(true)
+  expect(offersShare({ member: null, remembered: { name: 'Ana', state: 'going' } })).toBe(true)
+  expect(offersShare({ event: { ...going, rsvpsClosed: true } })).toBe(false)
+  expect(offersShare({ event: { ...event, mine: { state: 'waitlisted' } } })).toBe(false)
+})

@@ -12,6 +12,7 @@ import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { getPrivacy } from '#lib/board/privacy'
 import { getDiscussedTopics } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
@@ -87,6 +88,9 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         />
         <article aria-label={t('Notes from {title}', { title: event.title })} className="notes [grid-area:text]">
           <RenderedEventNotes {...{ tree, known }} next={status === 'published' ? next : null} />
+          {status === 'published' ? (
+            <SharePrompt path={paths.notes(event.slug)} title={t('Notes from {title}', { title: event.title })} />
+          ) : null}
         </article>
         <NotesSidebar
           {...{ event, extras, discussedTopics, privacy, next }}
