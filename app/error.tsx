@@ -9,13 +9,18 @@ import { t } from '#lib/translation/t'
 // Start the code that restores typed text after a failed submit. It starts here because every page loads this file.
 startFormRecovery()
 
-type Props = { error: Error & { digest?: string }; reset: () => void }
+type Props = { error: Error & { digest?: string } }
 
-export default function ErrorPage({ error, reset }: Props): ReactNode {
+export default function ErrorPage({ error }: Props): ReactNode {
   const [typed, setTyped] = useState<TypedField[]>([])
   useEffect(() => setTyped(storeFailedForm()), [])
-  // If a form failed, "Try again" reloads the page, which restores the typed text. A form that was opened before a site
-  // upgrade works only after a reload.
-  const retry = typed.length > 0 ? () => location.reload() : reset
-  return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>{t('Try again')}</Button>} />
+
+  // A page that was opened before a site upgrade works only after a reload. That also restores the typed text.
+  return (
+    <ErrorView
+      code={error.digest}
+      typed={typed}
+      action={<Button onClick={() => location.reload()}>{t('Try again')}</Button>}
+    />
+  )
 }
