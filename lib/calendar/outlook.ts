@@ -12,9 +12,9 @@ export function outlookLinks(page: string, query: Record<string, string>): Outlo
 
 /** Links that add an event to Outlook. Times end in "Z" (UTC), or Outlook would read them in the user's time zone. */
 export function outlookEventLinks(
-  event: Pick<CalendarEvent, 'title' | 'location' | 'url' | 'startsAt' | 'endsAt'>,
+  event: Pick<CalendarEvent, 'title' | 'location' | 'description' | 'startsAt' | 'endsAt'>,
 ): OutlookLinks {
-  const { title, location, url, startsAt, endsAt } = event
+  const { title, location, description, startsAt, endsAt } = event
   const at = (time: Date) => time.toISOString().replace(/\.\d{3}/, '')
   return outlookLinks('deeplink/compose', {
     path: '/calendar/action/compose',
@@ -23,6 +23,6 @@ export function outlookEventLinks(
     startdt: at(startsAt),
     enddt: at(endsAt),
     ...(location && { location }),
-    body: withSeatWarning(url, location),
+    body: withSeatWarning(description, location),
   })
 }

@@ -28,7 +28,8 @@ test('a guest gets the link again, and the organizer sees what a new time means 
   await plain.getByRole('button', { name: 'Email me the link' }).click()
   await expect(plain.getByText('If you have an RSVP with this address')).toBeVisible()
   await plain.goto(linkTo(await awaitMail(request, email, /Your RSVP/), '/rsvp/'))
-  for (const name of ['Google Calendar', 'Outlook.com', 'another calendar'])
+  await plain.getByText('Google or Outlook').click()
+  for (const name of ['Google Calendar', 'Outlook.com', 'Microsoft 365', 'Add to calendar'])
     await expect(plain.getByRole('link', { name })).toBeVisible()
 
   await signInAs(plain, 'organizer')

@@ -1,16 +1,32 @@
 import type { ReactNode } from 'react'
-import { tRich } from '#components/ui/t-rich.ts'
 import type { AddToCalendarLinks } from '#lib/events/calendar/queries'
+import { t } from '#lib/translation/t'
 
+/** The calendar file, with the links to calendars on the web folded below it. Emails link to its id. */
 export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
-  const linkTo = (href: string) => <a href={href} className="text-link" />
-  return tRich(
-    'Add to <google>Google Calendar</google>, <outlook>Outlook.com</outlook>, <microsoft>Microsoft 365</microsoft>, or <file>another calendar</file>',
-    {
-      google: linkTo(links.google),
-      outlook: linkTo(links.outlook),
-      microsoft: linkTo(links.microsoft365),
-      file: linkTo(links.file),
-    },
+  const webCalendars = [
+    { label: t('Add to Google Calendar'), href: links.google },
+    { label: t('Add to Outlook.com'), href: links.outlook },
+    { label: t('Add to Microsoft 365'), href: links.microsoft365 },
+  ]
+
+  return (
+    <div id="calendar">
+      <a href={links.file} className="text-link">
+        {t('Add to calendar')}
+      </a>
+      <details className="fold">
+        <summary>{t('Google or Outlook')}</summary>
+        <ul className="grid gap-2">
+          {webCalendars.map(({ label, href }) => (
+            <li key={label}>
+              <a href={href} className="text-link">
+                {label}
+              </a>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </div>
   )
 }

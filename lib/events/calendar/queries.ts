@@ -115,6 +115,10 @@ export function manageRsvpUrl(rsvp: RsvpTokenFields): string {
   return env().siteUrl + paths.rsvp(rsvpToken(rsvp))
 }
 
+function joinOnlineLines(joinUrl: string | null): string[] {
+  return joinUrl ? [t('Join online: {url}', { url: mailSafeUrl(joinUrl) })] : []
+}
+
 /** The “Add to calendar” links. `file` is the path of the .ics file on this site. */
 export type AddToCalendarLinks = OutlookLinks & { google: string; file: string }
 
@@ -124,7 +128,10 @@ export function addToCalendarLinksOf(
   community: string,
 ): AddToCalendarLinks {
   const { event, sequence } = rsvp
-  const entry = { ...toCalendarEntry(event, sequence, community, personalMeetingUrlOf(rsvp)), title: event.title }
+  const joinUrl = personalMeetingUrlOf(rsvp)
+  const description = [...joinOnlineLines(joinUrl), eventUrl(event)].join('\n\n')
+
+  const entry = { ...toCalendarEntry(event, sequence, community, joinUrl), title: event.title, description }
   const file = `${paths.eventCalendar(event.slug)}?rsvp=${rsvpToken(rsvp)}`
   return { google: googleCalendarUrl(entry), ...outlookEventLinks(entry), file }
 }
@@ -139,7 +146,7 @@ export async function invitationIcsOf(
   const details = joinDetailsOf(event)
   const replies = await receivesCalendarRepliesOf(person)
   const description = [
-    ...(joinUrl ? [t('Join online: {url}', { url: mailSafeUrl(joinUrl) })] : []),
+    ...joinOnlineLines(joinUrl),
     ...(details ? [details] : []),
     t('See the topics: {url}', { url: seatUrlOf(rsvp) }),
     replies

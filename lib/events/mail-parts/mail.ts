@@ -5,7 +5,6 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { storeEventUids } from '#lib/events/calendar/calendar-uids'
 import {
-  addToCalendarLinksOf,
   calendarHost,
   cancellationIcsOf,
   invitationIcsOf,
@@ -180,7 +179,6 @@ export async function calendarInvitationMail(
   const site = await getSite(visitor)
   const link = manageRsvpUrl(rsvp)
   const joinUrl = personalMeetingUrlOf(rsvp)
-  const add = addToCalendarLinksOf(rsvp, site.name)
   const mail = renderMail(
     eventMailSubjectOf(subject, event),
     site,
@@ -191,20 +189,12 @@ export async function calendarInvitationMail(
       ...(await directionsAndQrCodeBlocks(rsvp, link)),
       topicsButton(rsvp),
       {
-        text: t('Not in your calendar yet?'),
-        links: [
-          { label: t('Add to Google Calendar'), url: add.google },
-          { label: t('Add to Outlook.com'), url: add.outlook },
-          { label: t('Add to Microsoft 365'), url: add.microsoft365 },
-          { label: t('Add to another calendar'), url: env().siteUrl + add.file },
-        ],
-      },
-      {
         text: (await receivesCalendarRepliesOf(rsvp.person))
           ? t('Can’t make it? Answer “No” in your calendar, or cancel on our site.')
           : t('Can’t make it? We don’t see replies from your calendar.'),
         links: [{ label: t('Change or cancel your RSVP'), url: link }],
       },
+      { text: t('Not in your calendar yet?'), links: [{ label: t('Add to calendar'), url: `${link}#calendar` }] },
       ...(await extraQuestions({ personId: rsvp.person.id, eventId: event.id }, link)),
     ],
     rsvpFooterReason(rsvp),

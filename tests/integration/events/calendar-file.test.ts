@@ -56,7 +56,7 @@ it('is an invitation for guests with a seat, signed in or by mailed link', async
   }
 })
 
-it('is offered to guests with a seat next to Google Calendar and Outlook.com, by email and on their RSVP page', async () => {
+it('is offered to guests with a seat next to Google Calendar and Outlook.com, on the RSVP page that their email links to', async () => {
   const event = await anEvent()
   const ana = await aMember('Ana')
   valued(await rsvpAsMember(ana, event.id))
@@ -69,10 +69,25 @@ it('is offered to guests with a seat next to Google Calendar and Outlook.com, by
   expect(new URL(links?.outlook ?? '').hostname).toBe('outlook.live.com')
   expect(new URL(links?.outlook ?? '').searchParams.get('location')).toContain(`${local.siteUrl}/j/`)
   expect(links?.microsoft365).toBe(links?.outlook.replace('outlook.live.com', 'outlook.office.com'))
-  for (const link of [links?.google, links?.outlook, links?.microsoft365, local.siteUrl + links?.file])
-    expect(mail?.text).toContain(mailSafeUrl(String(link)))
+  expect(mail?.text).toContain(mailSafeUrl(`${local.siteUrl}/rsvp/${token}#calendar`))
+  expect(mail?.text).not.toContain('calendar.google.com')
   valued(await cancelRsvpByLink(token))
   expect(await shown()).toBeNull()
+})
+
+it.each([
+  ['hybrid', /^Join online: \S+\/j\/\S+\n\n\S+\/events\/\S+\n\nAnyone who has your links.*$/],
+  ['in-person', /^\S+\/events\/\S+$/],
+])('gives Google and Outlook the link to join, with its warning, if there is one: %s', async (mode, description) => {
+  const ana = await aMember('Ana')
+  const event = await anEvent({ mode, place: 'Back room' })
+  valued(await rsvpAsMember(ana, event.id))
+  await deliver()
+  const token = tokenIn((await mailbox(ana.email))[0], 'rsvp')
+
+  const links = await getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, token)))
+  expect(new URL(links?.google ?? '').searchParams.get('details')).toMatch(description)
+  expect(new URL(links?.outlook ?? '').searchParams.get('body')).toMatch(description)
 })
 
 it('ignores links of other events or canceled RSVPs, and invalid ones', async () => {

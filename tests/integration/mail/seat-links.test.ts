@@ -19,12 +19,6 @@ const entriesOf = (calendar: string) =>
     .getAllSubcomponents('vevent')
     .map((entry) => JSON.stringify(entry))
 
-/** What the “Add to calendar” links of an email put into a calendar. */
-const linkedEntriesOf = (text: string) =>
-  (text.match(/https:\/\/(?:calendar\.google|outlook)\.\S+/g) ?? []).map((url) =>
-    [...new URL(url).searchParams.values()].join('\n'),
-  )
-
 // Zoom's links look like ours, and moderators get them.
 const online = { mode: 'online', place: null, joinUrl: 'https://zoom.example.org/j/123456789' } as const
 const inPerson = { mode: 'in-person', place: 'Back room', joinUrl: null } as const
@@ -36,7 +30,7 @@ it.each([online, inPerson])(
     const sent = await sendEveryMail(() => db().event.updateMany({ data }))
     const texts = sent.flatMap(({ kind, mail }) => {
       const files = mail.attachments.filter(({ filename }) => filename.endsWith('.ics'))
-      const entries = [...files.flatMap(({ content }) => entriesOf(content)), ...linkedEntriesOf(mail.text)]
+      const entries = files.flatMap(({ content }) => entriesOf(content))
       return [mail.text, mail.html, ...entries].map((text) => ({ kind, text }))
     })
 

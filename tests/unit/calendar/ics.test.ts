@@ -109,7 +109,7 @@ it('opens Google Calendar with the event filled in', () => {
     text: 'Tea & "Cake"\r\n#1',
     dates: '20261211T020000Z/20261211T030000Z',
     location: event.location,
-    details: event.url,
+    details: event.description,
   })
 })
 
@@ -124,7 +124,7 @@ it('opens Outlook.com with the event filled in', () => {
     startdt: '2026-12-11T02:00:00Z',
     enddt: '2026-12-11T03:00:00Z',
     location: event.location,
-    body: event.url,
+    body: event.description,
   })
   // Outlook shows a "+" for a space as it is.
   expect(url.search).toContain('subject=Tea%20%2B%20%22Cake%22%20%26%20%231&')
