@@ -33,6 +33,9 @@ import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fi
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
 
+/** `address` is the content of the QR code, which is `folded` until the community uses check-in. */
+type Ticket = { address: string; folded: boolean }
+
 export type RsvpLinkCardProps = {
   token: string
   link: RsvpLinkView
@@ -54,8 +57,8 @@ export type RsvpLinkCardProps = {
   join: JoinOption | null
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
-  /** The content of the guest's check-in QR code, if they have an in-person seat. */
-  ticket: string | null
+  /** The guest's check-in QR code, if they have an in-person seat. */
+  ticket: Ticket | null
 }
 
 /** The page of an RSVP link: confirm, change, cancel or undo. Plain forms, which work without JavaScript. */
@@ -156,7 +159,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         />
       )}
       {props.futureEvents}
-      {ticket ? <CheckInQrCode address={ticket} /> : null}
+      {ticket ? <CheckInQrCode {...ticket} /> : null}
       {link.state === 'going' && !event.rsvpsClosed ? (
         <SharePrompt path={paths.event(event.slug)} title={event.title} />
       ) : null}
@@ -285,13 +288,22 @@ function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): Re
 }
 
 /** The QR code that a host scans at the door with any phone camera. */
-function CheckInQrCode({ address }: { address: string }): ReactNode {
+function CheckInQrCode({ address, folded }: Ticket): ReactNode {
+  const code = <QrCode text={address} label={t('QR code for check-in')} className="mx-auto w-44 rounded-field" />
+  if (folded)
+    return (
+      <details className="fold">
+        <summary>{t('Show my ticket')}</summary>
+        {code}
+      </details>
+    )
+
   return (
     <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
       <h2 id="door-code" className="font-semibold">
         {t('Show this at the door')}
       </h2>
-      <QrCode text={address} label={t('QR code for check-in')} className="w-44 rounded-field" />
+      {code}
     </section>
   )
 }

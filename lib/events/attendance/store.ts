@@ -1,4 +1,4 @@
-import type { Tx } from '#lib/db/client'
+import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { walkIns } from './store-walk-ins.ts'
 
@@ -121,4 +121,10 @@ export async function setCheckIn(
 export async function clearCheckIns(tx: Tx, eventId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { eventId, cameAt: { not: null } }, data: { cameAt: null, cameOnline: false } })
   await tx.walkIn.deleteMany({ where: { eventId } })
+}
+
+/** Whether anyone was ever checked in at the door. Until then, guests are unlikely to be asked for their QR code. */
+export async function communityUsesCheckIn(): Promise<boolean> {
+  const found = await db().$queryRaw<unknown[]>`SELECT 1 AS "found" FROM "Event" e WHERE ${hasCheckIns} LIMIT 1`
+  return found.length > 0
 }

@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
+import { communityUsesCheckIn } from '#lib/events/attendance/store'
 import { listWalkIns } from '#lib/events/attendance/store-walk-ins'
 import { maySeeEvent } from '#lib/events/policy'
 import { checkMaySeeGuests } from '#lib/events/roles/queries'
@@ -35,4 +36,9 @@ export async function getCheckInList(actor: Actor, eventId: string): Promise<Res
 /** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */
 export async function getWalkIns(actor: Actor, eventId: string): Promise<{ name: string; cameAt: Date }[]> {
   return (await checkMaySeeGuests(actor, eventId)).ok ? listWalkIns(eventId) : []
+}
+
+/** Whether guests should expect to show their QR code at the door. Anyone may know. */
+export async function getUsesCheckIn(_actor: Actor): Promise<boolean> {
+  return communityUsesCheckIn()
 }

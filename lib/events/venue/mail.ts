@@ -1,4 +1,5 @@
 import { env } from '#lib/env'
+import { communityUsesCheckIn } from '#lib/events/attendance/store'
 import { joinDetailsOf } from '#lib/events/rules'
 import { qrPng } from '#lib/images/qr-png'
 import { log } from '#lib/log'
@@ -27,15 +28,16 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
 }
 
 /**
- * The directions for a guest with a seat, and the check-in QR code if they attend in person. `link` is their RSVP page,
- * which shows the same code.
+ * The directions for a guest with a seat, and the check-in QR code if they attend in person and the community uses
+ * check-in. `link` is their RSVP page, which shows the same code.
  */
 export async function directionsAndQrCodeBlocks(
   { event, personId }: { event: Attended; personId: string },
   link: string,
 ): Promise<MailBlock[]> {
   const blocks = await directionsBlocks(event)
-  if (!event.place || event.mode === 'online') return blocks
+  if (!event.place || event.mode === 'online' || !(await communityUsesCheckIn())) return blocks
+
   return [...blocks, await qrCodeBlock(env().siteUrl + paths.organizeDoor(event.id, personId), link)]
 }
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { checkIn } from '#lib/events/check-in/commands'
 import { editEvent } from '#lib/events/edit/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
@@ -27,10 +28,24 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   const [mail] = await mailbox(ana.email)
   for (const said of ['Door code: tulip#4', 'Third floor.', 'https://www.google.com/maps/search/?api=1&query=Room+5'])
     expect(mail?.text).toContain(said)
-  expect(mail?.html).toContain('src="data:image/png;base64,')
   for (const { content } of mail?.attachments ?? []) expect(content).not.toContain('tulip')
   valued(await cancelRsvpAsMember(ana, event.id))
   expect(await getMeetingLinkAndDoorCode(ana, event.id)).toBeNull()
+})
+
+it('emails the QR code once someone was checked in at any event', async () => {
+  async function getsQrCode(name: string) {
+    const guest = await aMember(name)
+    valued(await rsvpAsMember(guest, (await anEvent(inPerson)).id))
+    await deliver()
+    return (await mailbox(guest.email))[0]?.html.includes('src="data:image/png;base64,')
+  }
+
+  expect(await getsQrCode('Ana')).toBe(false)
+
+  const { eventId, personId } = await db().rsvp.findFirstOrThrow()
+  valued(await checkIn(await aMember('Olga', 'organizer'), eventId, { personId, came: true }))
+  expect(await getsQrCode('Bo')).toBe(true)
 })
 
 it('gives guests with a seat in person or online only what they need for that', async () => {

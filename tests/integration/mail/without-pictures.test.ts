@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { log } from '#lib/log'
 import { seedEmptySite } from '#lib/sample/seed'
 import { sendEveryMail } from '#tests/support/send-every-mail'
@@ -26,6 +27,9 @@ it.each([
   await seedEmptySite('Tea Club')
   const sent = await sendEveryMail(async () => {
     await db().event.updateMany({ data: { mode: 'in-person', place: 'Back room', joinUrl: null } })
+    // Only a community that uses check-in sends QR codes.
+    const { id: eventId } = await db().event.findFirstOrThrow()
+    await db().walkIn.create({ data: { id: newId(), eventId, name: 'Wes', cameAt: new Date() } })
     vi.doMock('sharp', sharp)
   })
 

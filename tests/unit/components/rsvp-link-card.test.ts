@@ -164,3 +164,13 @@ it.each(['nonsense', '', 'constructor'])('adds no message for ?done=%s, and does
 it('ignores ?done= if the address has it twice', () => {
   expect(shownAfter(['keep', 'keep'], { asksStillComing: true })).toContain('Still coming?')
 })
+
+it.each([
+  [true, /<details class="fold"><summary>Show my ticket<.summary><svg[^>]*QR code for check-in/],
+  [false, /Show this at the door<.h2><svg[^>]*QR code for check-in/],
+])('has the ticket, folded: %s', (folded, expected) => {
+  const withTicket = { ...props, link, ticket: { address: 'https://example.org/door', folded } }
+  expect(renderToStaticMarkup(createElement(RsvpLinkCard, withTicket as unknown as RsvpLinkCardProps))).toMatch(
+    expected,
+  )
+})

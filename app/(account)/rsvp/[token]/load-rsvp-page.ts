@@ -1,6 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry-over'
+import { env } from '#lib/env'
+import { getUsesCheckIn } from '#lib/events/check-in/queries'
 import type { JoinOption } from '#lib/events/meeting-links/api'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
 import { getAddToCalendarLinks, type RsvpLinkView } from '#lib/events/pages/queries'
@@ -10,6 +12,7 @@ import { reminderTime } from '#lib/events/rules-reminders'
 import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue/venue'
 import { isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { currentFormDraft } from '#lib/http/current-request'
+import { paths } from '#lib/paths'
 
 export type RsvpPageData = Awaited<ReturnType<typeof loadRsvpPage>>
 
@@ -28,6 +31,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const directions = access ? await getDirections(actor, eventForViewer) : ''
   const calendarLinks = past ? null : await getAddToCalendarLinks(actor, link)
   const venuePhoto = access ? await getVenuePhoto(actor, eventForViewer) : null
+  const ticket = access && eventForViewer.mode !== 'online' ? await loadTicket(actor, link) : null
 
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
   const join = await loadJoinOption(actor, link)
@@ -44,6 +48,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
     directions,
     calendarLinks,
     venuePhoto,
+    ticket,
     join,
   }
 }
@@ -54,6 +59,13 @@ async function loadTopicsToCarryOver(actor: Actor, { event, state, personId, may
   if (state !== 'going' && !isOnWaitlist(state)) return null
 
   return getCarryOverTopicsForRsvp(actor, { eventId: event.id, personId, mayActForGuest })
+}
+
+/** The QR code of a guest with a seat in person. */
+async function loadTicket(actor: Actor, { event, personId }: RsvpLinkView) {
+  if (personId === null) return null
+
+  return { address: env().siteUrl + paths.organizeDoor(event.id, personId), folded: !(await getUsesCheckIn(actor)) }
 }
 
 async function loadJoinOption(

@@ -12,7 +12,6 @@ import { Page } from '#components/layout/page.tsx'
 import { ReloadWhenRestored } from '#components/layout/reload-when-restored.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { env } from '#lib/env'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#lib/events/pages/queries'
 import { rsvpOutcomeOf } from '#lib/events/rsvp/view-outcome'
 import { callLinkHintForViewer } from '#lib/events/venue/api'
@@ -64,7 +63,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         past={past}
         soon={page.soon}
         join={page.join}
-        ticket={checkInUrlOf(page)}
+        ticket={page.ticket}
         futureEvents={
           offersFutureEvents ? (
             <FutureEventsOffer eventId={event.id} email={link.email} path={paths.rsvp(token)} chose={query.chose} />
@@ -82,13 +81,6 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
       {confirmed ? <PlaceAndDetails page={page} /> : null}
     </Page>
   )
-}
-
-/** The address in the guest's QR code. Null unless they have a seat in person. */
-function checkInUrlOf({ link, eventForViewer, access }: RsvpPageData): string | null {
-  if (!access || !link.personId || eventForViewer.mode === 'online') return null
-
-  return env().siteUrl + paths.organizeDoor(link.event.id, link.personId)
 }
 
 function PlaceAndDetails({ page }: { page: RsvpPageData }): ReactNode {
