@@ -34,7 +34,7 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
               className={cx(status === 'cancelled' && 'grayscale')}
             />
             <h3 dir={directionOf(title)}>
-              <TextLink href={paths.event(slug)} className="card-link static">
+              <TextLink href={hasNotes ? paths.notes(slug) : paths.event(slug)} className="card-link static">
                 {title}
               </TextLink>
             </h3>
@@ -45,8 +45,7 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
               {came
                 ? `${t('{count, plural, one {# came} other {# came}}', { count: came })}${hasNotes ? ' · ' : ''}`
                 : null}
-              {hasNotes ? <TextLink href={paths.notes(slug)}>{t('Notes')}</TextLink> : null}{' '}
-              <DraftOrCanceledBadge status={status} />
+              {hasNotes ? t('Notes') : null} <DraftOrCanceledBadge status={status} />
             </p>
             {topic ? (
               <p className="max-sm:hidden">

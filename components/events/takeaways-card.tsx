@@ -7,7 +7,10 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
 
-export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
+/** `linked` is false on a page that already links to these notes. */
+type Props = { heading: string; of: Highlights; linked?: boolean }
+
+export function TakeawaysCard({ heading, of, linked = true }: Props): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
   const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatMonthAndDay)(startsAt, timeZone)
   return (
@@ -21,9 +24,11 @@ export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights
           </li>
         ))}
       </ul>
-      <p className="fact font-semibold">
-        <TextLink href={paths.notes(slug)}>{t('Notes from {day}', { day })}</TextLink>
-      </p>
+      {linked ? (
+        <p className="fact font-semibold">
+          <TextLink href={paths.notes(slug)}>{t('Notes from {day}', { day })}</TextLink>
+        </p>
+      ) : null}
     </Card>
   )
 }

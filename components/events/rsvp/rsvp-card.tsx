@@ -335,11 +335,8 @@ function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): 
     )
   return (
     <div className="grid justify-items-start gap-4">
-      <p>{event.hasNotes ? t('Missed it? Read what we talked about.') : missingNotesText(event, new Date())}</p>
-      <p className="flex flex-wrap gap-3">
-        {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink> : null}
-        <UpcomingEventsLink />
-      </p>
+      {event.hasNotes ? null : <p>{missingNotesText(event, new Date())}</p>}
+      <UpcomingEventsLink />
     </div>
   )
 }

@@ -87,7 +87,11 @@ function EventIsOver({ event }: { event: EventPageView }): ReactNode {
   return (
     <>
       <p>{t('This event is over.')}</p>
-      <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
+      {event.hasNotes ? (
+        <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink>
+      ) : (
+        <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
+      )}
     </>
   )
 }

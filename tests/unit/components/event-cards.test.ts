@@ -53,9 +53,10 @@ it('shows a past event with its first photo, or else its cover, and marks one th
   const events = [anEvent({ cover, came: 14, hasNotes: true }), anEvent({ id: 'f', cover, status: 'cancelled' })]
   const list = createElement(PastEvents, { events, teasers: new Map([['e', { photo, topic: 'Clocks', topics: 3 }]]) })
   const [held, canceled] = html(list).split('</li>')
-  expect(held).toMatch(/pictures\/photo.*March 14, 2024.*14 came.*href="\/notes\/chat".*Clocks.* and 2 more/)
+  expect(held).toMatch(/pictures\/photo.*href="\/notes\/chat".*March 14, 2024.*14 came · Notes.*Clocks.* and 2 more/)
+  expect(held).not.toContain('/events/chat')
   expect(held).not.toContain('/pictures/1')
-  expect(canceled).toMatch(/pictures\/1.*Canceled/)
+  expect(canceled).toMatch(/pictures\/1.*href="\/events\/chat".*Canceled/)
 })
 
 const site = { name: 'Tea', hosts: 'Inês Carvalho and Bo Li', logoVersion: null } as SiteView

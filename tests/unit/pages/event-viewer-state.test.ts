@@ -98,11 +98,14 @@ describe('after the event', () => {
   const past = { past: true, over: true }
 
   it('leads to the notes', () => {
-    expect(stateOf({ ...past, event: { ...event, hasNotes: true } }).shortcut?.label).toBe('Read the notes')
+    expect(stateOf({ ...past, event: { ...event, hasNotes: true } })).toMatchObject({
+      leadsToNotes: true,
+      cardComesLast: true,
+    })
   })
 
   it('has no shortcut without notes, and starts with the summary', () => {
-    expect(stateOf(past)).toMatchObject({ shortcut: null, summaryComesFirst: true })
+    expect(stateOf(past)).toMatchObject({ shortcut: null, leadsToNotes: false, summaryComesFirst: true })
   })
 })
 

@@ -67,9 +67,9 @@ function CanceledNotice({ reason }: { reason: string | null }): ReactNode {
 }
 
 /** The takeaways of last time, or of this event. Not a component: the layout must see a null to leave out its box. */
-export function takeawaysCardOf({ fromEarlierEvents, highlights }: EventPageData): ReactNode {
+export function takeawaysCardOf({ fromEarlierEvents, highlights, past }: EventPageData): ReactNode {
   if (fromEarlierEvents?.lastTime) return <TakeawaysCard heading={t('Last time')} of={fromEarlierEvents.lastTime} />
-  if (highlights?.takeaways.length) return <TakeawaysCard heading={t('Takeaways')} of={highlights} />
+  if (highlights?.takeaways.length) return <TakeawaysCard heading={t('Takeaways')} of={highlights} linked={!past} />
 
   return null
 }
@@ -87,13 +87,23 @@ export function TopButton({ page, viewer }: ViewerProps): ReactNode {
     )
   if (!viewer.shortcut) return null
 
-  const { href, label, plain } = viewer.shortcut
+  const { href, label } = viewer.shortcut
   const fitsLaptopScreen = event.summary.length < longSummaryLength && event.with.length <= 2
 
   return (
     <p inert={inert} className={cx(fitsLaptopScreen && 'lg:hidden')}>
-      <ButtonLink href={href} plain={plain} wide>
+      <ButtonLink href={href} plain wide>
         {label}
+      </ButtonLink>
+    </p>
+  )
+}
+
+export function NotesButton({ page: { event } }: PageProp): ReactNode {
+  return (
+    <p>
+      <ButtonLink href={paths.notes(event.slug)} wide>
+        {t('Read the notes')}
       </ButtonLink>
     </p>
   )

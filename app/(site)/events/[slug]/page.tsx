@@ -27,6 +27,7 @@ import {
   Details,
   GettingThere,
   Links,
+  NotesButton,
   Roles,
   Rsvp,
   Subscribe,
@@ -73,6 +74,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       >
         <JoinNow event={event} option={join} />
         {join ? null : <TopButton page={page} viewer={viewer} />}
+        {viewer.leadsToNotes ? <NotesButton page={page} /> : null}
         {highlights?.recordingUrl ? <RecordingLink url={highlights.recordingUrl} /> : null}
         <Details page={page} />
 

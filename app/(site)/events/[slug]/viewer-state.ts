@@ -1,7 +1,5 @@
 import { type MemberRsvpActions, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
 import { isOrganizer } from '#lib/auth/actor'
-import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
 import type { EventPageData } from './load-event-page.ts'
 
 /** What an event's page offers one viewer, and in which order. */
@@ -9,11 +7,13 @@ export type ViewerState = {
   card: RsvpCardProps
   /** Whether people are meeting now: by the clock, or on the board. */
   live: boolean
-  /** A button near the top that leads to the RSVP form, or to the notes of a past event. */
-  shortcut: { href: string; label: string; plain: boolean } | null
+  /** A button near the top that leads to the RSVP form. */
+  shortcut: { href: string; label: string } | null
+  /** Whether the page starts with its one link to the notes. */
+  leadsToNotes: boolean
   /** Newcomers read the summary before the RSVP card. Guests see their own RSVP first. */
   summaryComesFirst: boolean
-  /** Whether phones show the RSVP card at the end of the page, since the shortcut stands in for it. */
+  /** Whether phones show the RSVP card at the end of the page, since a button at the top stands in for it. */
   cardComesLast: boolean
   /** Whether joining the meeting matters more than the RSVP card. Not for someone who needs the card to get in. */
   cardIsSecondChoice: boolean
@@ -29,14 +29,16 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
   const { isNew: mayRsvp, title } = rsvpCardState(card)
 
   const live = page.meetingIsOpen || page.gathering.board?.live === true
-  const shortcut = mayRsvp && !hasJustSentForm(page) ? shortcutToForm(title) : shortcutToNotes(page)
+  const shortcut = mayRsvp && !hasJustSentForm(page) ? shortcutToForm(title) : null
+  const leadsToNotes = page.past && event.hasNotes
 
   return {
     card,
     live,
     shortcut,
+    leadsToNotes,
     summaryComesFirst: mayRsvp || page.over,
-    cardComesLast: shortcut !== null && join === null,
+    cardComesLast: (shortcut !== null || leadsToNotes) && join === null,
     cardIsSecondChoice: (live || join !== null) && join?.kind !== 'get-link',
     offersFutureEvents: query.said === 'yes' || Boolean(query.chose),
     maySeeGuests: !preview && (event.moderates || isOrganizer(actor)),
@@ -50,11 +52,7 @@ function hasJustSentForm({ query, rsvpDraft, resendDraft }: EventPageData): bool
 
 /** A phone's first screen has no room for the RSVP form, so a button links to the form below the description. */
 function shortcutToForm(cardTitle: string): ViewerState['shortcut'] {
-  return { href: '#rsvp', label: cardTitle, plain: true }
-}
-
-function shortcutToNotes({ event, past }: EventPageData): ViewerState['shortcut'] {
-  return past && event.hasNotes ? { href: paths.notes(event.slug), label: t('Read the notes'), plain: false } : null
+  return { href: '#rsvp', label: cardTitle }
 }
 
 function rsvpCardOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProps {
