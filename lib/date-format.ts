@@ -163,14 +163,22 @@ export function formatDateTimeRange(
 
 /** Formats an event's time as "Thursday, December 10, 6:00 – 7:00 PM PT", or only its day if it has no time. */
 export function formatEventTime(
-  event: { startsAt: Date; endsAt: Date; timeZone: string; hasTime: boolean },
+  event: { startsAt: Date; endsAt: Date; timeZone: string; hasTime: boolean; mode?: string | undefined },
   hourCycle: HourCycle,
   withYear = false,
 ): string {
   const { startsAt, endsAt, timeZone, hasTime } = event
   const dayOf = withYear ? formatDay : formatUpcomingDay
   if (!hasTime) return dayOf(startsAt, timeZone)
-  return `${formatDateTimeRange(startsAt, endsAt, timeZone, hourCycle, dayOf)} ${shortZoneName(timeZone)}`
+  return withZoneName(formatDateTimeRange(startsAt, endsAt, timeZone, hourCycle, dayOf), event)
+}
+
+/** Adds the zone to an event's time, unless everyone meets in person: "(Berlin)" would then read as the place. */
+export function withZoneName(
+  time: string,
+  { timeZone, mode }: { timeZone: string; mode?: string | undefined },
+): string {
+  return mode === 'in-person' ? time : `${time} ${shortZoneName(timeZone)}`
 }
 
 /** Whether clocks in two time zones show the same day and time. */

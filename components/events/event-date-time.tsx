@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { LocalTime } from '#components/ui/local-time.tsx'
-import { sameTimeText } from '#components/ui/local-time-text.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
 import {
   formatDay,
@@ -11,18 +10,18 @@ import {
   formatViewerTime,
   type HourCycle,
   isFarAhead,
-  shortZoneName,
+  withZoneName,
 } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 
-type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
+type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean; mode?: string }
 
 type EventDateTimeProps = { event: EventTimes; past?: boolean; readerZone?: string | null }
 
 /** Shows the time in the event’s zone and in `readerZone`, a member’s setting that defaults to the device’s zone. */
 export function EventDateTime({ event, past = false, readerZone = null }: EventDateTimeProps): ReactNode {
-  const { timeZone, hasTime } = event
-  const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
+  const { hasTime } = event
+  const times = { ...event, startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt) }
   const withYear = past || isFarAhead(times.startsAt, new Date())
   return (
     <>
@@ -49,7 +48,7 @@ export function DateTimeRow({ event, past = false, readerZone, children }: DateT
   const dayOf = withYear ? formatDay : formatUpcomingDay
   const day = dayOf(times.startsAt, timeZone)
   const time = (hourCycle: HourCycle) =>
-    `${formatTimeRange(times.startsAt, times.endsAt, timeZone, hourCycle, dayOf)} ${shortZoneName(timeZone)}`
+    withZoneName(formatTimeRange(times.startsAt, times.endsAt, timeZone, hourCycle, dayOf), event)
   return (
     <div className="tile-row">
       <DateTile at={times.startsAt} timeZone={timeZone} />
@@ -72,10 +71,6 @@ export function DateTimeRow({ event, past = false, readerZone, children }: DateT
 function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | null }): ReactNode {
   const { startsAt, endsAt, timeZone } = event
   if (zone)
-    return (
-      <TimeText
-        write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText()}
-      />
-    )
+    return <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? ''} />
   return <LocalTime start={startsAt} end={endsAt} zone={timeZone} />
 }

@@ -3,7 +3,7 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
+import { formatDayWithYearIfFar, formatTime, withZoneName } from '#lib/date-format'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats-and-waitlist/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -43,7 +43,7 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
               <p className="fact text-muted wrap-anywhere">
                 {event.hasTime ? (
                   <>
-                    <TimeText write={(hourCycle) => formatTime(at, timeZone, hourCycle)} /> {shortZoneName(timeZone)} ·{' '}
+                    <TimeText write={(hourCycle) => withZoneName(formatTime(at, timeZone, hourCycle), event)} /> ·{' '}
                   </>
                 ) : null}
                 <bdi>{placeName(event)}</bdi>

@@ -1,5 +1,5 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
-import { formatDate, formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
+import { formatDate, formatDay, formatTime, formatUpcomingDay, withZoneName } from '#lib/date-format'
 import { isFull, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats-and-waitlist/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent-color'
@@ -39,9 +39,7 @@ function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent
 export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past: boolean): LinkPreviewContent {
   const start = new Date(event.startsAt)
   const day = (past ? formatDay : formatUpcomingDay)(start, event.timeZone)
-  const time = event.hasTime
-    ? `${formatTime(start, event.timeZone, site.hourCycle)} ${shortZoneName(event.timeZone)}`
-    : null
+  const time = event.hasTime ? withZoneName(formatTime(start, event.timeZone, site.hourCycle), event) : null
   const cancelled = event.status === 'cancelled'
   return {
     ...brandingOf(site),

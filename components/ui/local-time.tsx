@@ -3,7 +3,6 @@
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { formatViewerTime } from '#lib/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
-import { sameTimeText } from './local-time-text.ts'
 
 const noSubscription = () => () => undefined
 
@@ -18,10 +17,11 @@ export function useDeviceZone(): string | null {
 
 type Props = { start: string; end: string; zone: string }
 
-/** Shows a time in the device's time zone. The server doesn't know that zone, so it only reserves a line. */
+/** Shows a time in the device's zone, if it differs. The server can't know that, so the line is always reserved. */
 export function LocalTime({ start, end, zone }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
-  if (reader === null) return <span className="noscript:hidden">&nbsp;</span>
-  return formatViewerTime(start, end, zone, reader, hourCycle) ?? sameTimeText()
+  const theirs = reader === null ? null : formatViewerTime(start, end, zone, reader, hourCycle)
+
+  return theirs ?? <span className="noscript:hidden">&nbsp;</span>
 }

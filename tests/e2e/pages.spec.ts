@@ -47,10 +47,7 @@ async function look(page: Page): Promise<string[]> {
 const day = String.raw`\w+, \w+ \d+, (?:\d{4}, )?`
 
 /** An event's time for the reader, whose zone only scripts know; here it is UTC. It may end on the next day. */
-const readersTime = new RegExp(
-  String.raw`That’s your local time|Your time: ${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(UTC\)`,
-  'g',
-)
+const readersTime = new RegExp(String.raw`Your time: ${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(UTC\)`, 'g')
 
 /** Text without the reader's time. Only scripts write the @ of the organizers' address, and know of a share sheet. */
 const flat = (text: string) =>

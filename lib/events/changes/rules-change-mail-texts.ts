@@ -124,11 +124,13 @@ function changeTextsOf(
   if (moved) {
     const hasTime = current.startTime !== null
     const otherYear = startsAt.getUTCFullYear() !== current.startsAt.getUTCFullYear()
-    const was = formatEventTime({ startsAt, endsAt, timeZone, hasTime }, hourCycle, otherYear)
+    // If the zone changed, both times name theirs, also for an event in person.
+    const wording = { hasTime, mode: timeZone === current.timeZone ? current.mode : undefined }
+    const was = formatEventTime({ startsAt, endsAt, timeZone, ...wording }, hourCycle, otherYear)
     news.push({
       name: t('time'),
       detail: newAndOld(
-        t('New time: {time}', { time: formatEventTime({ ...current, hasTime }, hourCycle, otherYear) }),
+        t('New time: {time}', { time: formatEventTime({ ...current, ...wording }, hourCycle, otherYear) }),
         was,
       ),
     })

@@ -1,4 +1,4 @@
-import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
+import { formatDayWithYearIfFar, formatTime, withZoneName } from '#lib/date-format'
 import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { type EventView, formatShortPlace } from '#lib/events/view'
 import { escapeHtml } from '#lib/html'
@@ -50,7 +50,7 @@ main>a{margin-top:auto;padding:6px 8px;color:var(--rim);font-weight:600;text-dec
 function renderEventListItem(event: EventView, { hourCycle }: Site, siteUrl: string, now: Date): string {
   const { cover, timeZone } = event
   const start = new Date(event.startsAt)
-  const time = event.hasTime ? `${formatTime(start, timeZone, hourCycle)} ${shortZoneName(timeZone)} · ` : ''
+  const time = event.hasTime ? `${withZoneName(formatTime(start, timeZone, hourCycle), event)} · ` : ''
   const picture = cover ? `${cover.url}?size=small` : generatedCoverUrl({ ...coverSpecOf(event), simple: true })
   return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
 <img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>

@@ -1,7 +1,7 @@
 import { createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { DateTimeRow } from '#components/events/event-date-time.tsx'
+import { DateTimeRow, EventDateTime } from '#components/events/event-date-time.tsx'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { LocationRow } from '#components/events/location-and-directions.tsx'
@@ -145,4 +145,26 @@ it('promises notes for a month', () => {
 it('shows only the event’s own time until the reader’s zone is known', () => {
   const event = anEvent({ timeZone: 'America/Los_Angeles' })
   expect(text(createElement(DateTimeRow, { event, readerZone: null })).trim()).toMatch(/12:00\sPM\sPT$/)
+})
+
+it.each([
+  ['in-person', false],
+  ['hybrid', true],
+  ['online', true],
+] as const)('names the zone only if people join online: %s', (mode, isNamed) => {
+  const event = anEvent({ mode, timeZone: 'America/Los_Angeles' })
+  const places = [
+    createElement(DateTimeRow, { event, readerZone: null }),
+    createElement(EventDateTime, { event }),
+    createElement(LaterEvents, { events: [event] }),
+  ]
+
+  for (const place of places) expect(text(place).includes(' PT')).toBe(isNamed)
+})
+
+it('adds the reader’s time only if it differs', () => {
+  const shownIn = (readerZone: string) => text(createElement(DateTimeRow, { event: anEvent(), readerZone })).trim()
+
+  expect(shownIn('UTC')).toMatch(/7:00\sPM UTC$/)
+  expect(shownIn('Europe/Berlin')).toMatch(/Your time: .* \(Berlin\)$/)
 })
