@@ -94,7 +94,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
           </ToDoList>
         </>
       )}
-      <TurnoutTable events={turnout.events}>
+      <TurnoutTable events={turnout.events} page={turnout.page}>
         <Pager page={turnout.page} pages={turnout.pages} href={(page) => paths.organize({ page })} />
       </TurnoutTable>
     </Page>

@@ -33,13 +33,12 @@ export function EventStatistics({ event, past, invited, topics, ratings }: Props
         seatsTakenValue(pools[mode]),
       ])
     : [[t('going'), seatsTakenValue(event)]]
+  const hasLimit = (pools ? Object.values(pools) : [event]).some(({ capacity }) => capacity !== null)
+  const waitlist: Figure[] = hasLimit || waiting > 0 ? [[t('waitlist'), waiting]] : []
+
   const figures: Figure[] = past
     ? [[t('had a seat'), going], [t('came'), came ?? mutedText(t('not counted'))], ratingStatisticOf(ratings)]
-    : [
-        ...seats,
-        [t('waitlist'), waiting],
-        [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
-      ]
+    : [...seats, ...waitlist, [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics]]
   if (invited !== null) figures.unshift([t('invited'), invited])
   return (
     <dl className="flex flex-wrap gap-x-5 gap-y-3 max-sm:justify-between sm:gap-x-10">

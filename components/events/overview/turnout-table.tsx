@@ -25,9 +25,25 @@ const unknownCell = () => (
   </span>
 )
 
+type Props = { events: readonly Turnout[]; page: number; children?: ReactNode }
+
 /** Attendance statistics of past events, without any names. `children` is the pager. */
-export function TurnoutTable({ events, children }: { events: readonly Turnout[]; children?: ReactNode }): ReactNode {
+export function TurnoutTable({ events, page, children }: Props): ReactNode {
   if (events.length === 0) return null
+
+  const card = <TurnoutCard events={events}>{children}</TurnoutCard>
+  if (page > 1 || events.some(({ event }) => event.came !== null)) return card
+
+  // While nothing was counted, most cells are empty.
+  return (
+    <details className="fold">
+      <summary>{t('Past events in numbers')}</summary>
+      {card}
+    </details>
+  )
+}
+
+function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
   const most = Math.max(1, ...events.map(({ event }) => event.came ?? 0))
   return (
     <Card as="section" className="turnout">

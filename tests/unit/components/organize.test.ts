@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
+import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
 import type { ManagedEvent } from '#lib/events/pages/queries'
@@ -50,4 +51,34 @@ it('names the lists of dead and broken links only while they are open or not emp
   expect(notice(0, 0, [])).toBe('')
   expect(notice(2, 1, ['Raft'])).toBe('Fix 2 dead links Fix 1 broken [[link]]')
   expect(notice(0, 1, [])).toBe('Review 1 link that we couldn’t check')
+})
+
+it('counts the waitlist only if seats are limited, or someone waits', () => {
+  function hasWaitlist(change: object): boolean {
+    const event = { going: 3, capacity: null, waiting: 0, pools: null, came: null, ...change }
+    return words(
+      createElement(EventStatistics, { event, past: false, invited: null, topics: 0, ratings: null }),
+    ).includes('waitlist')
+  }
+  const pools = { 'in-person': { going: 0, capacity: null }, online: { going: 3, capacity: 5 } }
+
+  expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, true, true, true])
+})
+
+it('folds the attendance table while nothing was counted', () => {
+  function isFolded(came: number | null, page: number): boolean {
+    const event = {
+      id: 'e',
+      title: 'Chat',
+      startsAt: '2024-03-14T18:00:00Z',
+      timeZone: 'UTC',
+      came,
+      cover: null,
+      generatedCover: { accent: null, seed: 1 },
+    }
+    const props = { events: [{ event, rating: null }], page } as unknown as ComponentProps<typeof TurnoutTable>
+    return renderToStaticMarkup(createElement(TurnoutTable, props)).includes('<summary>Past events in numbers')
+  }
+
+  expect([isFolded(null, 1), isFolded(4, 1), isFolded(null, 2)]).toEqual([true, false, false])
 })
