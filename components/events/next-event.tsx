@@ -34,7 +34,7 @@ export function NextEvent({
     <div className="@container">
       <Card as="article" className="next-event">
         <EventCover event={event} shape="card" />
-        {live ? <Badge tone="now">{t('Live now')}</Badge> : <Badge>{t('Next event')}</Badge>}
+        {live ? <Badge tone="now">{t('Live now')}</Badge> : null}
         <div>
           <h2 dir={directionOf(event.title)} className="wrap-anywhere">
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>

@@ -7,9 +7,14 @@ import { t } from '#lib/translation/t'
 
 /** An event's photos, the first one large, each linked to its full size. Shows the event's cover if it has none. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: EventWithCover }): ReactNode {
+  // A generated cover is 19:10. A flatter box would cut its number.
   if (photos.length === 0)
     return (
-      <EventCover event={event} shape="card" className={event.cover ? 'max-h-72' : 'max-h-72 max-lg:aspect-[5/2]'} />
+      <EventCover
+        event={event}
+        shape="card"
+        className={event.cover ? 'max-h-72' : 'max-h-72 max-lg:aspect-[19/10] max-lg:max-w-lg'}
+      />
     )
   const [first, ...others] = photos.map((photo, at) => (
     <a key={photo.url} href={photo.url} className="block rounded-field">
