@@ -146,7 +146,7 @@ function invitationHintOf({ inviteDays }: FormValues): string {
   const count = Number.parseInt(inviteDays ?? '', 10)
   if (Number.isNaN(count)) return t('Invites no one.')
   return t(
-    'Invites subscribers {count, plural, one {# day} other {# days}} before, or right away if an event is closer.',
+    'Invites subscribers {count, plural, one {# day} other {# days}} before, or in three hours if an event is closer.',
     { count },
   )
 }
