@@ -47,14 +47,17 @@ async function look(page: Page): Promise<string[]> {
 const day = String.raw`\w+, \w+ \d+, (?:\d{4}, )?`
 
 /** An event's time for the reader, whose zone only scripts know; here it is UTC. It may end on the next day. */
-const readersTime = new RegExp(
-  String.raw`That’s your local time|Your time: ${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(UTC\)`,
-  'g',
-)
+const readersTime = new RegExp(String.raw`Your time: ${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(UTC\)`, 'g')
 
-/** Text without the reader's time. Only scripts write the @ of the organizers' address. */
+/** Text without the reader's time. Only scripts write the @ of the organizers' address, and know of a share sheet. */
 const flat = (text: string) =>
-  text.replace(/\s+/g, ' ').replace(readersTime, ' ').replaceAll(' (at) ', '@').replace(/ +/g, ' ').trim()
+  text
+    .replace(/\s+/g, ' ')
+    .replace(readersTime, ' ')
+    .replaceAll(' (at) ', '@')
+    .replace('this? Copy link', 'this? Share')
+    .replace(/ +/g, ' ')
+    .trim()
 
 /** The visible text of the page, and that of the HTML as it was served, which is what people without JavaScript read. */
 async function words(page: Page, served: string): Promise<{ now: string; before: string }> {

@@ -8,6 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -164,6 +165,9 @@ function RsvpCardBody({
           <NotYouButton slug={event.slug} />
         </div>
         <InvitedRsvpStatus state={remembered.state} />
+        {remembered.state === 'going' && !event.rsvpsClosed ? (
+          <SharePrompt path={paths.event(event.slug)} title={event.title} />
+        ) : null}
       </div>
     )
   // Visitors get the form. So does a member whose RSVP for another person was rejected, so that they can correct it. An
@@ -226,6 +230,9 @@ function MemberRsvp({
           <ButtonLink href={link} variant="secondary" plain wide>
             {t('View or change my RSVP')}
           </ButtonLink>
+        ) : null}
+        {mine.state === 'going' && !event.rsvpsClosed ? (
+          <SharePrompt path={paths.event(event.slug)} title={event.title} />
         ) : null}
         {event.series?.regular ? (
           <p className="text-fine text-muted">
@@ -333,11 +340,8 @@ function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): 
     )
   return (
     <div className="grid justify-items-start gap-4">
-      <p>{event.hasNotes ? t('Missed it? Read what we talked about.') : missingNotesText(event, new Date())}</p>
-      <p className="flex flex-wrap gap-3">
-        {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink> : null}
-        <UpcomingEventsLink />
-      </p>
+      {event.hasNotes ? null : <p>{missingNotesText(event, new Date())}</p>}
+      <UpcomingEventsLink />
     </div>
   )
 }

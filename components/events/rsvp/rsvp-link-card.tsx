@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -32,6 +33,9 @@ import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fi
 import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
 
+/** `address` is the content of the QR code, which is `folded` until the community uses check-in. */
+type Ticket = { address: string; folded: boolean }
+
 export type RsvpLinkCardProps = {
   token: string
   link: RsvpLinkView
@@ -53,8 +57,8 @@ export type RsvpLinkCardProps = {
   join: JoinOption | null
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
-  /** The content of the guest's check-in QR code, if they have an in-person seat. */
-  ticket: string | null
+  /** The guest's check-in QR code, if they have an in-person seat. */
+  ticket: Ticket | null
 }
 
 /** The page of an RSVP link: confirm, change, cancel or undo. Plain forms, which work without JavaScript. */
@@ -83,7 +87,11 @@ function EventIsOver({ event }: { event: EventPageView }): ReactNode {
   return (
     <>
       <p>{t('This event is over.')}</p>
-      <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
+      {event.hasNotes ? (
+        <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink>
+      ) : (
+        <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
+      )}
     </>
   )
 }
@@ -155,7 +163,10 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         />
       )}
       {props.futureEvents}
-      {ticket ? <CheckInQrCode address={ticket} /> : null}
+      {ticket ? <CheckInQrCode {...ticket} /> : null}
+      {link.state === 'going' && !event.rsvpsClosed ? (
+        <SharePrompt path={paths.event(event.slug)} title={event.title} />
+      ) : null}
       <ChangeMyRsvp {...props} />
       {asksStillComing || mayDeclineOffer ? null : cancelForm}
     </>
@@ -278,13 +289,22 @@ function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): Re
 }
 
 /** The QR code that a host scans at the door with any phone camera. */
-function CheckInQrCode({ address }: { address: string }): ReactNode {
+function CheckInQrCode({ address, folded }: Ticket): ReactNode {
+  const code = <QrCode text={address} label={t('QR code for check-in')} className="mx-auto w-44 rounded-field" />
+  if (folded)
+    return (
+      <details className="fold">
+        <summary>{t('Show my ticket')}</summary>
+        {code}
+      </details>
+    )
+
   return (
     <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
       <h2 id="door-code" className="font-semibold">
         {t('Show this at the door')}
       </h2>
-      <QrCode text={address} label={t('QR code for check-in')} className="w-44 rounded-field" />
+      {code}
     </section>
   )
 }
