@@ -85,10 +85,10 @@ async function offer({ site }: Scene, change: object): Promise<{ offerId: string
   return { offerId }
 }
 
-async function subscription({ site }: Scene, change: object = {}): Promise<{ to: string; subscriptionId: string }> {
+async function subscription({ site }: Scene): Promise<{ to: string; subscriptionId: string }> {
   const subscriptionId = randomUUID()
   const agreed = { source: 'home', askedAt: new Date(), confirmedAt: new Date() }
-  await insert(site, 'Subscription', { id: subscriptionId, email: emailOf(subscriptionId), ...agreed, ...change })
+  await insert(site, 'Subscription', { id: subscriptionId, email: emailOf(subscriptionId), ...agreed })
   return { to: emailOf(subscriptionId), subscriptionId }
 }
 
@@ -200,6 +200,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   },
   'notes-request': notesRequest,
   'notes-sent': notesRequest,
+  'notes-missed': async (scene) => {
+    const { to } = await subscription(scene)
+    const eventId = scene.world.noted.id
+    await insert(scene.site, 'Invitation', { eventId, email: to, declinedAt: new Date() })
+    return [{ to, payload: { eventId } }]
+  },
   'guest-message': message,
   'event-announced': async (scene) => {
     const { to, subscriptionId } = await subscription(scene)

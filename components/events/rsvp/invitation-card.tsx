@@ -4,6 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -71,6 +72,7 @@ export function InvitationCard({
         <>
           <InvitedRsvpStatus state={state} />
           {state === 'going' && !join && !needsOwnLink ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          {state === 'going' ? <SharePrompt path={paths.event(event.slug)} title={event.title} /> : null}
           {futureEvents}
           {join?.kind === 'email-link' ? null : (
             <form method="post" action={paths.api.rsvpLink(event.slug)}>

@@ -1,11 +1,12 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { readInviteeFooter, rsvpButton } from '#lib/events/invitations/mail'
+import { rsvpButton } from '#lib/events/invitations/mail'
 import {
   eventCard,
   eventMailSubjectOf,
   isOver,
+  readInviteeFooter,
   reviewRsvpRequestButton,
   upcomingEventsButton,
 } from '#lib/events/mail-parts/mail'
@@ -38,7 +39,7 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   if (invitee.askedFrom !== null)
     return { button: reviewRsvpRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
 
-  const { why, block, headers } = await readInviteeFooter(invitee)
+  const { why, block, headers } = await readInviteeFooter(db(), invitee)
   return { button: rsvpButton(event, invitee), last: [block], why, headers }
 }
 

@@ -1,10 +1,16 @@
 import type { Root } from 'hast'
 import { visitor } from '#lib/auth/actor'
 import { makeToken, type TokenScope } from '#lib/auth/token'
-import type { Tx } from '#lib/db/client'
+import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { eventCard, eventMailSubjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts/mail'
+import {
+  eventCard,
+  eventMailSubjectOf,
+  readInviteeFooter,
+  subscriberFooter,
+  type TopicTeaser,
+} from '#lib/events/mail-parts/mail'
 import { checkRsvpDeadline, rsvpLinkExpiry } from '#lib/events/rules'
 import { withRowsOf } from '#lib/events/rules-with'
 import * as store from '#lib/events/store'
@@ -14,13 +20,12 @@ import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { checkMayAnnounceEvent } from './rules.ts'
 import { shouldReceiveAnnouncement } from './store.ts'
-import { hasDeclined, type Invitee, type Recipient, recordInvitation } from './store-invitees.ts'
+import { hasDeclined, type Recipient, recordInvitation } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
 
 const rsvpButtonLabel = (event: Event) => (event.approves ? t('Ask for a seat') : t('Save my seat'))
@@ -47,18 +52,6 @@ export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promi
 
   await recordInvitation(tx, event.id, guest)
   return rsvpButton(event, guest)
-}
-
-/** Why an invited person gets an email, and how they unsubscribe. */
-export async function readInviteeFooter({
-  id,
-  isSubscriber,
-}: Pick<Invitee, 'id' | 'isSubscriber'>): Promise<ReturnType<typeof subscriberFooter>> {
-  const why = isSubscriber
-    ? await getSubscriberEmailFooter(id)
-    : t('You got this email because we invited you after an earlier event.')
-
-  return { ...subscriberFooter(makeUnsubscribeToken(id)), why }
 }
 
 /**
@@ -123,12 +116,14 @@ export async function announcementMail(
   recipient: Recipient | null,
   teaser: MailBlock[],
 ): Promise<RenderedMail> {
-  const { why, block, headers } = subscriberFooter(recipient ? makeUnsubscribeToken(recipient.id) : 'preview')
+  const { why, block, headers } = recipient
+    ? await readInviteeFooter(db(), { id: recipient.id, isSubscriber: true })
+    : subscriberFooter('preview')
   const mail = await renderInvitation(event, teaser, {
     subject: t('You’re invited'),
     answers: [rsvpButton(event, recipient), declineLine(event, recipient)],
     last: block,
-    why: recipient ? await getSubscriberEmailFooter(recipient.id) : why,
+    why,
   })
   return { ...mail, headers }
 }

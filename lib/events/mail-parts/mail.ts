@@ -19,7 +19,9 @@ import { directionsAndQrCodeBlocks } from '#lib/events/venue/mail'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
+import { makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
+import { findImportSource } from '#lib/people/subscriptions/store'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
@@ -112,6 +114,18 @@ export function subscriberFooter(token: string): { why: string; block: MailBlock
       'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click',
     },
   }
+}
+
+/** The same for an invited person, who need not be a subscriber. */
+export async function readInviteeFooter(
+  tx: Tx,
+  { id, isSubscriber }: { id: string; isSubscriber: boolean },
+): Promise<ReturnType<typeof subscriberFooter>> {
+  const footer = subscriberFooter(makeUnsubscribeToken(id))
+  if (!isSubscriber) return { ...footer, why: t('You got this email because we invited you after an earlier event.') }
+
+  const source = await findImportSource(tx, id)
+  return source ? { ...footer, why: importedListFooter(source) } : footer
 }
 
 /** The button that opens the board with the guest's seat, on any device. */

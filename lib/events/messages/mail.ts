@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { declineLine, readInviteeFooter, rsvpButton } from '#lib/events/invitations/mail'
+import { declineLine, rsvpButton } from '#lib/events/invitations/mail'
 import { shouldReceiveAnnouncement } from '#lib/events/invitations/store'
 import { findInvitee, type Recipient, recordInvitation } from '#lib/events/invitations/store-invitees'
 import { readMailTopics } from '#lib/events/invitations/topics'
@@ -14,6 +14,7 @@ import {
   isOver,
   loadRsvpForMail,
   readEventButton,
+  readInviteeFooter,
   rsvpFooterReason,
   subscriberFooter,
   type TopicTeaser,
@@ -24,7 +25,7 @@ import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { findPersonByEmail } from '#lib/people/person/store'
-import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
+import { makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
@@ -72,14 +73,13 @@ async function readPersonalizedMailParts(
 
   if (unanswered) {
     if (!invitee || (published && event?.status === 'cancelled')) return null
-    const { why, block, headers } = await readInviteeFooter(invitee)
+    const { why, block, headers } = await readInviteeFooter(db(), invitee)
     return { why, blocks: [block], headers, invitee }
   }
 
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
-    const why = await getSubscriberEmailFooter(subscriptionId)
-    const { block, headers } = subscriberFooter(makeUnsubscribeToken(subscriptionId))
+    const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
     const subscriber = { id: subscriptionId, email: to }
     const lacksRsvp = event && (await shouldReceiveAnnouncement(event.id, subscriber))
     return { why, blocks: [block], headers, ...(lacksRsvp && { invitee: subscriber }) }

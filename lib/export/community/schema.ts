@@ -244,7 +244,7 @@ export const recordSchemas = {
     invitationDue: flag,
     thankedAt: instant.nullable(),
   }),
-  invitations: z.object({ eventId: id, email, announced: flag, declinedAt: instant.nullable() }),
+  invitations: z.object({ eventId: id, email, announced: flag, declinedAt: instant.nullable(), gotNotes: flag }),
   'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),
   moderators: z.object({ eventId: id, email, named: flag }),
   roles: z.object({ eventId: id, email, role: z.enum(eventRoles), named: flag, accepted: flag, createdAt: instant }),

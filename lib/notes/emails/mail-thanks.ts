@@ -23,7 +23,7 @@ import { cutAtWord } from '#lib/unicode'
 
 const maxHighlights = 3
 
-/** The email blocks that say when the next event is. A `guest` without an RSVP to it also gets an RSVP button. */
+/** The email blocks that say when the next event is. A `guest` who hasn't answered is invited, with an RSVP button. */
 export async function nextEventBlocks(
   event: Event,
   hourCycle: HourCycle,
@@ -42,7 +42,7 @@ export async function nextEventBlocks(
 }
 
 /** The first takeaways of the notes, or their first topics if they have no takeaways. */
-function highlightBlocks(tree: Root): MailBlock[] {
+export function highlightBlocks(tree: Root): MailBlock[] {
   const takeaways = takeawaysWithTopicsOf(tree, maxHighlights).map(
     ({ text, topic }) =>
       cutAtWord(text, 300) + (topic ? `\n${t('On “{topic}”', { topic: cutAtWord(topic, 100) })}` : ''),

@@ -4,13 +4,7 @@ import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/person/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import {
-  canUndoUnsubscribe,
-  importedListFooter,
-  subscribeRequestTokenScope,
-  unsubscribeExpiry,
-  unsubscribeTokenScope,
-} from './rules.ts'
+import { canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeExpiry, unsubscribeTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import type { Subscriber, SubscribersPage, SubscribersQuery, UnconfirmedImports } from './view.ts'
 
@@ -81,9 +75,4 @@ export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber
 /** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
 export async function getUnconfirmedImportedPeople(actor: Actor, search: string): Promise<UnconfirmedImports> {
   return isOrganizer(actor) ? store.listUnconfirmedImportedPeople(search) : { count: 0, emails: [] }
-}
-
-export async function getSubscriberEmailFooter(subscriptionId: string): Promise<string> {
-  const source = await store.findImportSource(subscriptionId)
-  return source ? importedListFooter(source) : t('You got this email because you asked to hear about future events.')
 }

@@ -212,6 +212,6 @@ export async function listUnconfirmedImportedPeople(search: string): Promise<Unc
 }
 
 /** Where a subscriber was imported from; null if they confirmed themselves. */
-export async function findImportSource(id: string): Promise<string | null> {
-  return (await db().subscription.findUnique({ where: { id, source: 'import' } }))?.importedFrom ?? null
+export async function findImportSource(tx: Tx, id: string): Promise<string | null> {
+  return (await tx.subscription.findUnique({ where: { id, source: 'import' } }))?.importedFrom ?? null
 }

@@ -4,6 +4,7 @@ CREATE TABLE "Invitation" (
     "email" TEXT NOT NULL,
     "announced" BOOLEAN NOT NULL DEFAULT false,
     "declinedAt" TIMESTAMPTZ(3),
+    "gotNotes" BOOLEAN NOT NULL DEFAULT false,
 
     CONSTRAINT "Invitation_pkey" PRIMARY KEY ("eventId","email")
 );

@@ -26,7 +26,7 @@ it('names only guests with a seat who chose it, while the event is ahead', async
   valued(await act(bo, { action: 'confirm', named: true }))
   valued(await act(cy, { action: 'confirm', named: true }))
   expect(await names()).toEqual(['Bo'])
-  expect(valued(await getRsvpLinkPageData(visitor, bo)).named).toBe(true)
+  expect(valued(await getRsvpLinkPageData(visitor, bo)).nameChoice?.named).toBe(true)
 
   valued(await act(ana, { action: 'change', named: true }))
   expect(await names()).toEqual(['Ana', 'Bo'])

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { announceEvent, startAllDueAnnouncements } from '#lib/events/invitations/commands'
-import { getAnnouncement } from '#lib/events/invitations/queries'
+import { getAnnouncement, getTopicsToAccept } from '#lib/events/invitations/queries'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
@@ -9,10 +9,11 @@ import { accepted, aGuest, aTopic, run } from '#tests/support/board'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
+import { endWithNotes, timesIn } from '#tests/support/invited-people'
 import { mailbox } from '#tests/support/mails'
 import { aSubscriber } from '#tests/support/three-events'
 
-// Anyone can propose a topic, so an email has only those that an organizer saw in the preview.
+// Anyone can propose a topic, so an email has only those that an organizer saw in a preview, or published in notes.
 
 const unseen = 'Seats now cost 10 euros'
 
@@ -80,4 +81,64 @@ it('gives the first reminder the same topics', async () => {
   const text = await received(bo.email)
   expect(text).toContain('- Clock skew')
   expect(text).not.toContain(unseen)
+})
+
+it.each([
+  ['- Left over (0 votes)', true],
+  ['- Left over from lunch', false],
+])('takes a left-over topic as approved if the published notes say “%s”: %s', async (line, isApproved) => {
+  const { event, olive, received, propose } = await scene()
+  await endWithNotes(olive, (await aClosedMeeting()).eventId, `## Not reached\n\n${line}`)
+  await propose(unseen)
+
+  valued(await announceEvent(olive, event.id))
+  const text = await received()
+  expect(text?.includes('- Left over')).toBe(isApproved)
+  expect(text).not.toContain(unseen)
+})
+
+it('asks the organizer about new topics before an automatic invitation, and sends those that stay public', async () => {
+  const { event, olive, received, propose } = await scene()
+  await propose('Clock skew')
+  const id = await propose(unseen)
+  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
+  await startAllDueAnnouncements()
+  expect(await received(olive.email)).toMatch(/Add these topics.*- Clock skew.*\/announce/is)
+
+  const toAccept = () => getTopicsToAccept(olive, event.id, readTopicTeaser)
+  valued(await announceEvent(olive, event.id, { action: 'save', topics: (await toAccept())?.hashes }))
+  expect(await toAccept()).toBeNull()
+
+  await db().topic.updateMany({ where: { id }, data: { hidden: true } })
+  await db().event.update({ where: { id: event.id }, data: { inviteNoticeAt: fromNow(-day) } })
+  await startAllDueAnnouncements()
+  expect(await received()).toContain('- Clock skew\n\n')
+})
+
+it('shows no secret topics, not even in the preview', async () => {
+  const { preview, propose } = await scene()
+  await propose(unseen)
+
+  await db().board.updateMany({ data: { topicsHidden: true } })
+  expect((await preview()).mail.text).not.toContain(unseen)
+})
+
+it.each([
+  [23, 'tomorrow'],
+  [3, 'today'],
+])('lists the topics in a reminder %i hours ahead, and says “%s”', async (hours, word) => {
+  const { event, olive, preview, received, propose } = await scene()
+  await propose('Clock skew')
+  valued(await announceEvent(olive, event.id, { action: 'save', topics: (await preview()).topics }))
+
+  const offset = new Date().getUTCHours() - 12
+  const zoneAtNoon = `Etc/GMT${offset < 0 ? '' : '+'}${offset}`
+  const bo = await aMember('Bo')
+  valued(await rsvpAsMember(bo, event.id, { timeZone: zoneAtNoon }))
+  await runDueJobs()
+
+  await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-9 * day) } })
+  await db().event.update({ where: { id: event.id }, data: timesIn(hours / 24) })
+  await sendDueInvitationsAndReminders()
+  expect(await received(bo.email)).toMatch(new RegExp(`We meet ${word}\\..*- Clock skew`, 's'))
 })

@@ -172,11 +172,11 @@ export const actionRows: Readonly<Record<string, Row>> = {
   'organize/settings/actions.ts remind': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/events/[id]/announce/actions.ts acceptTopics': {
     cells: organizersOnly,
-    send: (world) => ({ ...event(world), topics: '' }),
+    send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/send-topics/actions.ts sendTopics': {
     cells: organizersOnly,
-    send: (world) => ({ ...event(world), topics: '' }),
+    send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/announce/actions.ts announce': { cells: organizersOnly, send: event },
   'organize/events/[id]/guests/actions.ts approve': {

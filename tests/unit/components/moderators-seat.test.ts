@@ -23,6 +23,7 @@ const member = {
   name: 'Mo',
   acts: { rsvp: nothing, cancel: nothing, undo: nothing },
   subscribed: false,
+  nameChoice: null,
   link: null,
   roles: [],
   undo: null,

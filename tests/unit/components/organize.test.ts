@@ -27,8 +27,10 @@ it('names the guests and counts whom they bring, without repeating how many are 
 it('shows an event’s numbers before and after it', () => {
   const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
   const shown = (change: Partial<ComponentProps<typeof EventStatistics>>) =>
-    words(createElement(EventStatistics, { event, past: true, invited: null, topics: 6, ratings: null, ...change }))
-  expect(shown({ past: false, invited: 300 })).toBe('invited 300 going 12 of 20 waitlist 0 topics 6')
+    words(createElement(EventStatistics, { event, past: true, invitees: null, topics: 6, ratings: null, ...change }))
+  expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
+    'invited 300 going 12 of 20 can’t make it 8 no answer 280 waitlist 0 topics 6',
+  )
   expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
   expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
   expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
@@ -57,7 +59,7 @@ it('counts the waitlist only if seats are limited, or someone waits', () => {
   function hasWaitlist(change: object): boolean {
     const event = { going: 3, capacity: null, waiting: 0, pools: null, came: null, ...change }
     return words(
-      createElement(EventStatistics, { event, past: false, invited: null, topics: 0, ratings: null }),
+      createElement(EventStatistics, { event, past: false, invitees: null, topics: 0, ratings: null }),
     ).includes('waitlist')
   }
   const pools = { 'in-person': { going: 0, capacity: null }, online: { going: 3, capacity: 5 } }

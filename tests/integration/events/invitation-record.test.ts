@@ -1,0 +1,111 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { cancelEvent, unpublishEvent } from '#lib/events/edit/commands'
+import { getNextEventForSubscriber } from '#lib/events/invitations/new-subscribers'
+import { getInviteeCounts } from '#lib/events/invitations/queries'
+import { getFutureEventsOptions } from '#lib/events/regulars/future-events'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { acceptInvitation } from '#lib/events/rsvp/invitation'
+import { skipSeriesDate } from '#lib/events/series/commands'
+import { resendFailedMails } from '#lib/mail/commands'
+import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
+import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
+import {
+  announce,
+  decline,
+  endWithNotes,
+  invitationOf,
+  mailsTo,
+  newsFor,
+  sendMessage,
+} from '#tests/support/invited-people'
+import { tokenIn } from '#tests/support/mails'
+import { aSubscriber, threeEvents } from '#tests/support/three-events'
+
+/** Ana is no subscriber. Her thank-you for a series' first event invites her to the second. */
+async function thanked() {
+  const series = await threeEvents()
+  const ana = await aMember('Ana')
+  valued(await rsvpAsMember(ana, series.first))
+  await endWithNotes(series.olga, series.first)
+
+  return { ...series, ana }
+}
+
+it('counts the button in a thank-you, until its reader unsubscribes', async () => {
+  const { olga, id, second, ana, editOne } = await thanked()
+  expect(codeOf(await skipSeriesDate(olga, id, '2099-02-12'))).toBe('people-come')
+
+  await editOne(second, { date: '2099-02-13' }, { emailInvited: true })
+  const [changed] = await mailsTo(ana)
+  expect(changed?.text).toMatch(/February 13.*we invited you after an earlier event/s)
+
+  valued(await unsubscribe(tokenIn(changed, 'unsubscribe')))
+  valued(await cancelEvent(olga, second, 'Snow.', { emailInvited: true }))
+  expect(await newsFor(ana)).toEqual(['Thanks for coming', 'Changed'])
+})
+
+it.each([
+  ['hasn’t answered', 1],
+  ['can’t make it', 0],
+])('announces the event to a subscriber who %s after the thank-you %i times', async (answer, times) => {
+  const { olga, second, ana } = await thanked()
+  await aSubscriber('sue')
+  valued(await setOwnSubscription(ana, 'on'))
+  if (answer === 'can’t make it') valued(await decline(ana))
+
+  await announce(olga, second)
+  expect((await newsFor(ana)).filter((news) => news === 'You’re invited')).toHaveLength(times)
+})
+
+it('offers every seat of the series once more after a first visit', async () => {
+  const { second, ana } = await thanked()
+  valued(await acceptInvitation(await invitationOf(ana), {}))
+
+  expect(await getFutureEventsOptions(visitor, second, ana.email)).toMatchObject([{ choice: 'series' }])
+})
+
+it('counts a thank-you and a message from the local mailbox only once they are sent again', async () => {
+  const { olga, second } = await thanked()
+  await aSubscriber('sue')
+  valued(await sendMessage(olga, second, { subscribers: true }))
+  await runDueJobs()
+
+  await markLocalMailUnsent()
+  expect(await getInviteeCounts(olga, second)).toMatchObject({ invited: 0 })
+
+  valued(await resendFailedMails(olga))
+  await runDueJobs()
+  expect(await getInviteeCounts(olga, second)).toMatchObject({ invited: 2 })
+
+  await markLocalMailUnsent()
+  valued(await unpublishEvent(olga, second))
+})
+
+it('sends a new subscriber the invitation that they missed, once, unless they have a seat', async () => {
+  const { olga, first, second } = await threeEvents()
+  await aSubscriber('sue')
+  await announce(olga, first)
+
+  const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
+  valued(await rsvpAsMember(bo, second))
+  for (const person of [ana, ana, bo]) valued(await setOwnSubscription(person, 'on'))
+
+  expect([await newsFor(ana), await newsFor(bo)]).toEqual([['You’re invited'], ['Your seat is saved']])
+  expect(await getInviteeCounts(olga, first)).toMatchObject({ invited: 2 })
+})
+
+it('offers a new subscriber the next event only on the page, until its invitation goes out', async () => {
+  const [event, ana] = [await anEvent(), await aMember('Ana')]
+  valued(await setOwnSubscription(ana, 'on'))
+  const seatPath = async () => (await getNextEventForSubscriber(visitor, ana.email))?.seatPath ?? ''
+
+  expect(await newsFor(ana)).toEqual([])
+  expect(valued(await acceptInvitation((await seatPath()).replace('/invitation/', ''), {}))).toEqual({ created: true })
+
+  await db().subscription.updateMany({ data: { confirmedAt: fromNow(-hour) } })
+  expect(await seatPath()).toBe(`/events/${event.slug}#rsvp`)
+})

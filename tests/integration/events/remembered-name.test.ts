@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { getGuestNames } from '#lib/events/guests/queries'
+import { invitationBody } from '#lib/events/invitations/schema'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { acceptInvitation } from '#lib/events/rsvp/invitation'
+import { getIsAlwaysNamed, getOwnNameChoice, setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
+import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
+import { announce, invitationOf } from '#tests/support/invited-people'
+import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { aSubscriber } from '#tests/support/three-events'
+
+const namesAt = (event: { id: string }) => getGuestNames(visitor, event.id)
+
+async function remembered() {
+  const [ana, first, next] = [await aMember('Ana'), await anEvent(), await anEvent()]
+  valued(await rsvpAsMember(ana, first.id, { named: true, alwaysNamed: true }))
+  return { ana, first, next }
+}
+
+it('starts unchecked, also after a yes for one event', async () => {
+  const [ana, first, next] = [await aMember('Ana'), await anEvent(), await anEvent()]
+  valued(await rsvpAsMember(ana, first.id, { named: true, alwaysNamed: false }))
+
+  expect(await namesAt(first)).toEqual(['Ana'])
+  expect(await getOwnNameChoice(ana, next.id)).toEqual({ named: false, alwaysNamed: false })
+})
+
+it('names them at later events, until they turn it off', async () => {
+  const { ana, first, next } = await remembered()
+  expect(await getOwnNameChoice(ana, next.id)).toEqual({ named: true, alwaysNamed: true })
+  valued(await rsvpAsMember(ana, next.id))
+  expect(await namesAt(next)).toEqual(['Ana'])
+
+  valued(await setOwnAlwaysNamed(ana, false))
+  expect([await namesAt(first), await namesAt(next)]).toEqual([['Ana'], []])
+})
+
+it('takes a no for one event', async () => {
+  const { ana, next } = await remembered()
+  valued(await rsvpAsMember(ana, next.id, { named: false, alwaysNamed: true }))
+
+  expect([await namesAt(next), await getIsAlwaysNamed(ana)]).toEqual([[], true])
+})
+
+it('doesn’t carry over to the Chatham House Rule, even if that comes after the seat', async () => {
+  const { ana, next } = await remembered()
+  valued(await rsvpAsMember(ana, next.id, { named: true, alwaysNamed: true }))
+
+  await db().event.update({ where: { id: next.id }, data: { chathamHouse: true } })
+  expect(await namesAt(next)).toEqual([])
+  expect(await getOwnNameChoice(ana, next.id)).toEqual({ named: false, alwaysNamed: null })
+
+  valued(await rsvpAsMember(ana, next.id, { named: true }))
+  expect(await namesAt(next)).toEqual(['Ana'])
+})
+
+it('takes the choice on an invitation’s page only with a new seat, and doesn’t remember it', async () => {
+  const [event, sue, bo] = [await anEvent(), await aSubscriber('sue'), await aSubscriber('bo')]
+  await announce(await aMember('Olga', 'organizer'), event.id)
+  valued(await acceptInvitation(await invitationOf(bo), { name: 'Bo' }))
+
+  const input = invitationBody.parse({ name: 'Sue', named: true, alwaysNamed: true })
+  for (const reader of [sue, bo]) valued(await acceptInvitation(await invitationOf(reader), input))
+
+  expect(await namesAt(event)).toEqual(['Sue'])
+  expect(await db().person.count({ where: { alwaysNamed: true } })).toBe(0)
+})
+
+it('lets the RSVP link of someone who has signed in turn it off, but not on', async () => {
+  const { ana, first } = await remembered()
+  await db().person.updateMany({ data: { hasSignedIn: true } })
+  const link = linkOf(first, (await rsvpsOf(first))[0]?.id ?? '', ana.email)
+  const save = (alwaysNamed: boolean) => actByRsvpLink(visitor, link, { action: 'save', alwaysNamed }, 'a test')
+
+  valued(await save(false))
+  expect([codeOf(await save(true)), await getIsAlwaysNamed(ana)]).toEqual(['sign-in-for-that', false])
+})

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { queueMessageMails } from '#lib/events/messages/commands'
+import { getTopicsMessage, sendTopicsMessage } from '#lib/events/messages/topics-message'
+import { getTopicToDos } from '#lib/events/organize/organizer-to-dos'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
+import { acceptInvitation } from '#lib/events/rsvp/invitation'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
+import { aGuest, aTopic } from '#tests/support/board'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { announce, decline, invitationOf, mailsTo, newsFor, timesIn } from '#tests/support/invited-people'
+import { aSubscriber } from '#tests/support/three-events'
+
+/** Of three invited people, Bo has a seat, Cy can't make it, and Sue hasn't answered. */
+async function invitedIn(days: number, titles = ['Clock skew', '[Pay here](https://example.org) <b>']) {
+  const [olga, { id }] = [await aMember('Olga', 'organizer'), await anEvent(timesIn(days))]
+  const [sue, bo, cy] = [await aSubscriber('sue'), await aSubscriber('bo'), await aSubscriber('cy')]
+  await announce(olga, id)
+  valued(await acceptInvitation(await invitationOf(bo), { name: 'Bo' }))
+  valued(await decline(cy))
+
+  const guest = await aGuest(id)
+  for (const title of titles) await aTopic(guest, id, title)
+
+  const preview = () => getTopicsMessage(olga, id, readTopicTeaser)
+  const send = (topics: string) => sendTopicsMessage(olga, { id, topics }, readTopicTeaser)
+  return { olga, id, sue, bo, cy, guest, preview, send, toDos: () => getTopicToDos(olga, readTopicTeaser) }
+}
+
+it('sends the previewed topics once, as text, to those who haven’t answered', async () => {
+  const { id, sue, bo, cy, guest, preview, send, toDos } = await invitedIn(2.9)
+  await sendDueInvitationsAndReminders()
+  expect(await newsFor(sue), 'it is never sent by itself').toEqual(['You’re invited'])
+  expect(await toDos()).toMatchObject([{ kind: 'send-topics', count: 1 }])
+
+  const { topics, mail } = valued(await preview())
+  expect(mail.text).toContain('- Clock skew')
+  await aTopic(guest, id, 'Unseen')
+  await Promise.all([send(topics), send(topics)])
+
+  expect(await newsFor(sue)).toEqual(['You’re invited', 'The topics so far'])
+  expect([await newsFor(bo), await newsFor(cy)]).toEqual([['You’re invited', 'Your seat is saved'], ['You’re invited']])
+  const [sent] = await mailsTo(sue)
+  expect(sent?.text).toMatch(/- Clock skew(?!.*Unseen).*Save my seat.*Can’t make it.*Unsubscribe/s)
+  expect(sent?.html).toContain('[Pay here](https://example.org) &lt;b&gt;')
+
+  expect(codeOf(await preview())).toBe('not-offered')
+  expect(await toDos()).toMatchObject([{ kind: 'accept-topics', count: 1 }])
+})
+
+it.each([
+  ['earlier than three days ahead', 3.1, undefined],
+  ['without topics', 2, []],
+])('isn’t offered %s', async (_when, days, titles) => {
+  const { send, toDos } = await invitedIn(days, titles)
+  expect([await toDos(), codeOf(await send(''))]).toEqual([[], 'not-offered'])
+})
+
+it('refuses if none of the previewed topics is left', async () => {
+  const { preview, send } = await invitedIn(2)
+  const { topics } = valued(await preview())
+
+  await db().topic.updateMany({ data: { title: 'Reworded' } })
+  expect(codeOf(await send(topics))).toBe('topics-changed')
+})
+
+it('skips someone who saves a seat while the email is queued', async () => {
+  const { sue, preview, send } = await invitedIn(2)
+  const { messageId } = valued(await send(valued(await preview()).topics))
+  await queueMessageMails(messageId)
+
+  valued(await acceptInvitation(await invitationOf(sue), { name: 'Sue' }))
+  expect(await newsFor(sue)).toEqual(['You’re invited', 'Your seat is saved'])
+})
