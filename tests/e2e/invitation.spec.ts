@@ -50,7 +50,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await expect(main).toContainText('This invitation is for Ana')
   await expect(main.getByRole('link', { name: 'Not you?' })).toHaveAttribute('href', `/events/${event.slug}#rsvp`)
   const words = [/July 9/, 'Back room', 'Hosted by'].map((some) => main.getByText(some).first())
-  for (const part of [main.locator('.event-cover'), ...words, main.getByRole('button')])
+  for (const part of [main.locator('.event-cover'), ...words, saveSeatButton(main)])
     await expect(part).toBeInViewport({ ratio: 1 })
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
   expect((await readEvent(request, event.slug)).going).toBe(0)

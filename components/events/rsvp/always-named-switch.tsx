@@ -15,7 +15,7 @@ export function AlwaysNamedSwitch({ isOn, action }: { isOn: boolean; action: For
     >
       <p>
         {isOn
-          ? t('On. Events that you’re going to show your name, except under the Chatham House Rule.')
+          ? t('On. When you have a seat, the event’s page shows your name, except under the Chatham House Rule.')
           : t('Off. You choose with each seat whether the event’s page shows your name.')}
       </p>
       <SubmitButton variant="secondary">{isOn ? t('Turn off') : t('Always show my name')}</SubmitButton>
