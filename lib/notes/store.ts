@@ -130,7 +130,7 @@ export type ClosedBoard = BoardNotes & { closedAt: Date | null }
 
 /** A board's content for the notes, whether it is open or closed. Merged topics are combined. Null without a board. */
 export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoard | null> {
-  const select = { closedAt: true, event: { select: { chathamHouse: true } } } as const
+  const select = { closedAt: true, tableNames: true, event: { select: { chathamHouse: true } } } as const
   const board = await tx.board.findUnique({ where: { id: boardId }, select })
   if (!board) return null
   const rows = await tx.topic.findMany({
@@ -141,7 +141,7 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   const names = board.event.chathamHouse ? new Map() : await readParticipantNames(tx, { boardId, hidden: false })
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
-    const topic = toDraftTopic(row, merged.get(row.id) ?? [], names)
+    const topic = toDraftTopic(row, merged.get(row.id) ?? [], names, board.tableNames)
     // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
     // stops it from being carried over to later events.
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
@@ -156,7 +156,12 @@ async function readParticipantNames(tx: Tx, where: { boardId: string; hidden: bo
   return new Map(rows.map(({ id, name, person }) => [id, person?.name ?? name]))
 }
 
-function toDraftTopic(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<string, string>): DraftTopic {
+function toDraftTopic(
+  row: DraftRow,
+  merged: readonly DraftRow[],
+  names: ReadonlyMap<string, string>,
+  tableNames: readonly string[],
+): DraftTopic {
   const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
   return {
     title: row.title,
@@ -164,7 +169,7 @@ function toDraftTopic(row: DraftRow, merged: readonly DraftRow[], names: Readonl
     votes: row.votes.reduce((sum, { votes }) => sum + votes, row.paperVotes),
     spentMs: row.spentMs,
     discussedOrder: row.discussedOrder,
-    ...(row.table !== null && { table: row.table }),
+    ...(row.table !== null && { table: row.table, tableName: tableNames[row.table - 1] }),
     lines: lines.map(({ kind, text, ownerId, due }) => {
       const owner = names.get(ownerId ?? '')
       return { kind, text, ...(owner && { owner }), ...(due && { due: due.toISOString().slice(0, 10) }) }

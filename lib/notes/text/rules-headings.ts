@@ -182,8 +182,10 @@ const number = '\\d{1,9}(?:[,.\\s]\\d{2,3}){0,3}'
 const votes = `(${number}) ${anyOf('votes')}`
 const time = `(?:${anyOf('underAMinute')}|${number} (?:min|${anyOf('minutes')}))`
 
-/** Matches "5 votes, 10 minutes, table 2", and captures the 5. */
-export const factsLine = new RegExp(`^(?:${votes}(?:, | · |$))?(?:${time}(?:(?:, | · )${anyOf('table')} \\d{1,2})?)?$`)
+/** Matches "5 votes, 10 minutes, table 2 (Kitchen)", and captures the 5. */
+export const factsLine = new RegExp(
+  `^(?:${votes}(?:, | · |$))?(?:${time}(?:(?:, | · )${anyOf('table')} \\d{1,2}(?: \\(.+\\))?)?)?$`,
+)
 
 /** Matches " (5 votes)" after a topic that wasn't reached, and captures "5 votes" and the 5. */
 export const votesSuffix = new RegExp(` \\((${votes})\\)(?=\\n?$)`)

@@ -26,6 +26,7 @@ export type DraftTopic = {
   discussedOrder: number | null
   /** The number of the table that discussed it, if the room was split into tables. */
   table?: number
+  tableName?: string | undefined
   lines: readonly DraftLine[]
   merged?: readonly string[]
   questions?: readonly string[]
@@ -113,6 +114,13 @@ const mergedTopicsLine = (topic: DraftTopic, escapeText: Escaper) =>
 
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [draftCountOf(votes, 'votes')])
 
+function tableOf({ table, tableName }: DraftTopic): string[] {
+  if (!table) return []
+
+  const numbered = `${draftWords().table} ${table}`
+  return [tableName ? `${numbered} (${escapeAllMarkdown(tableName)})` : numbered]
+}
+
 /**
  * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.
  * Escapes their Markdown if it would be slow to parse.
@@ -127,7 +135,7 @@ function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] 
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
     `## ${escapeText(topic.title)}`,
-    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...(topic.table ? [`${draftWords().table} ${topic.table}`] : [])].join(', ')}*`,
+    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...tableOf(topic)].join(', ')}*`,
     mergedTopicsLine(topic, escapeText),
     ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText)),
     toListItems(of('note'), escapeText).join('\n'),

@@ -100,7 +100,8 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
   const parts = groupBlocksByLabel(below.slice(question.length))
   return {
     votes: line?.[1] ? Number(line[1].replace(/\D/g, '')) : null,
-    facts: line?.[0].replaceAll(', ', ' · ') ?? '',
+    // A table's name, in parentheses, keeps its commas.
+    facts: line?.[0].replace(/^[^(]+/, (counts) => counts.replaceAll(', ', ' · ')) ?? '',
     parts: prepareTopicPartsForDisplay(
       question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts,
       known,

@@ -14,8 +14,10 @@ import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { importFile } from '#lib/import/run/commands'
+import { renderDraft } from '#lib/notes/editing/commands-draft-from-board'
 import { readBoardNotes } from '#lib/notes/store'
 import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
+import { topicBodyOf } from '#lib/notes/topics/view-outline'
 import { seedEmptySite } from '#lib/sample/seed'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { exported } from '#tests/support/community'
@@ -173,4 +175,14 @@ it('exports the table of each topic, and no seat', async () => {
   // One nameless participant stands for all.
   expect(await db().participant.findMany()).toMatchObject([{ name: '', table: null }])
   expect((await shown(boardId)).stage).toBe('closed')
+})
+
+it('names a topic’s table in the draft of the notes', async () => {
+  const { boardId, mo, tea } = await aSplitRoom()
+  accepted(await run(mo, boardId, { type: 'name-table', table: 2, name: 'Kitchen, *left*' }))
+  accepted(await run(mo, boardId, { type: 'start-topic', topicId: tea, table: 2 }))
+  accepted(await run(mo, boardId, { type: 'set-phase', phase: 'closed' }))
+
+  const { tree } = renderDraft((await readBoardNotes(db(), boardId))?.topics ?? [])
+  expect(topicBodyOf(tree.children.slice(1), new Map()).facts).toContain(' · table 2 (Kitchen, *left*)')
 })
