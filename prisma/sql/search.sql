@@ -33,7 +33,10 @@ CREATE FUNCTION search_item(source "Event") RETURNS "SearchItem" LANGUAGE plpgsq
 DECLARE item "SearchItem";
 BEGIN
   item."kind" := 'event'; item."ownerId" := source."id"; item."id" := source."id"; item."label" := source."status";
-  item."address" := source."slug"; item."title" := source."title"; item."body" := search_text(source."summaryTree");
+  item."address" := source."slug"; item."title" := source."title";
+  item."body" := concat_ws(' ', nullif(search_text(source."summaryTree"), ''), (
+    SELECT string_agg(concat_ws(': ', r ->> 'name', r ->> 'line'), ' · ' ORDER BY n)
+      FROM jsonb_array_elements(source."with") WITH ORDINALITY t(r, n)));
   item."day" := source."date"; item."public" := source."status" <> 'draft'; item."names" := search_fold(source."title");
   item."words" := search_marks('{event}', '{}') || search_when(source."date") || search_words(source."title", 'A')
     || search_words(CASE WHEN source."mode" <> 'online' THEN source."place" END, 'B') || search_words(item."body", 'C')
@@ -42,8 +45,8 @@ BEGIN
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE ON "Event" FOR EACH ROW EXECUTE FUNCTION search_write();
 CREATE TRIGGER search_changes AFTER UPDATE ON "Event" FOR EACH ROW
-  WHEN ((OLD."title", OLD."summaryTree", OLD."status", OLD."mode", OLD."place", OLD."slug", OLD."date")
-    IS DISTINCT FROM (NEW."title", NEW."summaryTree", NEW."status", NEW."mode", NEW."place", NEW."slug", NEW."date"))
+  WHEN ((OLD."title", OLD."summaryTree", OLD."with", OLD."status", OLD."mode", OLD."place", OLD."slug", OLD."date")
+    IS DISTINCT FROM (NEW."title", NEW."summaryTree", NEW."with", NEW."status", NEW."mode", NEW."place", NEW."slug", NEW."date"))
   EXECUTE FUNCTION search_write();
 
 -- Topics of a board: without the author, and only until the topics of published notes replace them.

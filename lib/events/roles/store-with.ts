@@ -22,9 +22,18 @@ export async function removeOfferRows(
     from === 'all-series'
       ? [Prisma.sql`"Series"`, Prisma.sql`true`]
       : [Prisma.sql`"Event"`, Prisma.sql`"id" = ${from.eventId}::uuid`]
-  await tx.$executeRaw`
+  const removed = await tx.$executeRaw`
     UPDATE ${table} SET "revision" = "revision" + 1, "updatedAt" = ${await readDatabaseTime(tx)},
       "with" = (SELECT coalesce(jsonb_agg(r ORDER BY n), '[]') FROM jsonb_array_elements("with") WITH ORDINALITY t(r, n)
                  WHERE coalesce(r ->> 'offerId', '') <> ALL(${offerIds}::text[]))
      WHERE ${which} AND ${hasRowOf(offerIds)}`
+
+  if (removed > 0 && from !== 'all-series') await followSeriesIfRowsMatch(tx, from.eventId)
+}
+
+/** Adding a talk made the event's rows its own. If only the series' rows are left, they follow the series again. */
+async function followSeriesIfRowsMatch(tx: Tx, eventId: string): Promise<void> {
+  await tx.$executeRaw`
+    UPDATE "Event" e SET "ownFields" = array_remove(e."ownFields", 'with') FROM "Series" s
+     WHERE e."id" = ${eventId}::uuid AND s."id" = e."seriesId" AND s."with" = e."with"`
 }

@@ -15,6 +15,7 @@ import { newId } from '#lib/ids'
 import { getHighlights } from '#lib/notes/highlights/queries'
 import { createOffer } from '#lib/people/offers/store'
 import { deleteOwnAccount } from '#lib/privacy/commands'
+import { searchSite } from '#lib/search/queries'
 import { createPicture, deleteUnusedPictures } from '#lib/site/pictures/store'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
@@ -136,4 +137,31 @@ it('removes a talk’s row when its speaker’s name is hidden', async () => {
   valued(await addWithRowOfTalk(olga, { id }))
   valued(await setNameHiddenOnAllBoards(olga, { personId: sam.id, hidden: true }))
   expect((await read(event.id)).with).toEqual([acme])
+})
+
+it.each([
+  ['follows its series again', [acme], [{ name: 'Bo' }]],
+  ['keeps rows of its own', [{ name: 'Kim' }], [{ name: 'Kim' }]],
+])('%s after a talk is declined', async (_what, before, after) => {
+  const { olga, id } = await aPlannedTalk()
+  const series = valued(await createSeries(olga, seriesWith([acme])))
+  const event = await db().event.findFirstOrThrow({ where: { seriesId: series.id } })
+  valued(await edit(olga, event.id, { with: before }))
+  valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
+  valued(await addWithRowOfTalk(olga, { id }))
+
+  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
+  valued(await editSeries(olga, series.id, 0, seriesWith([{ name: 'Bo' }])))
+  expect((await read(event.id)).with).toEqual(after)
+})
+
+it('finds an event by its speaker and talk, until their row is removed', async () => {
+  const { olga, event, id } = await aPlannedTalk()
+  const found = async (text: string) => valued(await searchSite(visitor, text)).results.map((result) => result.id)
+
+  valued(await addWithRowOfTalk(olga, { id }))
+  for (const text of ['Sam', 'Raft']) expect(await found(text)).toContain(event.id)
+
+  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
+  expect(await found('Sam')).not.toContain(event.id)
 })
