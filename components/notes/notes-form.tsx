@@ -21,6 +21,7 @@ import { notesToFormValues } from './notes-form-values.ts'
 import { NotesVisibilityHint } from './notes-visibility-hint.tsx'
 import { ParticipantNamesWarning } from './participant-names-warning.tsx'
 import { PhotosField } from './photos-field.tsx'
+import { PrivateDetailsWarning } from './private-details-warning.tsx'
 
 const scope = 'notes'
 
@@ -121,6 +122,7 @@ export function NotesForm({
       </div>
       <div className="grid gap-5">
         {record ? <ParticipantNamesWarning {...{ record, typed }} onChathamHouseChange={setMarksNames} /> : null}
+        <PrivateDetailsWarning callUrls={record?.callUrls ?? []} typed={typed} />
         <NotesVisibilityHint {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}

@@ -3,12 +3,19 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import type { Privacy } from '#lib/board/model/state'
 import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'
+import { listCallUrls } from '#lib/events/meeting-links/store'
 import { listSeatedGuestNames } from '#lib/events/store-guest-names'
-import { mayEditNotes } from './policy.ts'
+import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { readEventWithNotes } from './store.ts'
 
 /** Under the Chatham House Rule, the notes editor warns about any of `names` in the text. */
-export type BoardPrivacyInfo = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
+export type BoardPrivacyInfo = Privacy & {
+  hasNotes: boolean
+  eventIsDraft: boolean
+  names: string[]
+  /** The links to calls that the editor warns of. Only for organizers, because moderators may not see them all. */
+  callUrls: string[]
+}
 
 /** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */
 export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promise<BoardPrivacyInfo | null> {
@@ -21,6 +28,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
     hasNotes: line !== null,
     eventIsDraft: meeting.event.status === 'draft',
     names: [...new Set(names)].sort(),
+    callUrls: mayPublishNotes(actor) ? await listCallUrls(db()) : [],
   }
 }
 

@@ -3,6 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
+import { readMeetingUrlMatcher } from '#lib/resources/library/queries-meeting-urls'
 import { listPossibleDuplicates, listUrlsUnknownToLibrary } from '#lib/resources/library/store'
 import * as store from '#lib/resources/library/store-library'
 import { type ManagedResource, resourceKindOrder } from '#lib/resources/library/view'
@@ -109,7 +110,14 @@ export async function getPossibleDuplicates(
     : noSuchResource()
 }
 
-/** Filters out URLs that are in the library or in published notes, or were suggested or dismissed. Organizers only. */
+/**
+ * Filters out URLs that are in the library or in published notes, were suggested or dismissed, or lead to our own
+ * meetings. Organizers only.
+ */
 export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
-  return mayEditLibrary(actor) ? ok(await listUrlsUnknownToLibrary(db(), urls)) : libraryEditRefusal()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+
+  const isMeetingUrl = await readMeetingUrlMatcher(db())
+  const unknown = await listUrlsUnknownToLibrary(db(), urls)
+  return ok(unknown.filter((url) => !isMeetingUrl(url)))
 }

@@ -9,6 +9,7 @@ import { lockPerson } from '#lib/people/person/store'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from '#lib/resources/commands-resources'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
+import { readMeetingUrlMatcher } from '#lib/resources/library/queries-meeting-urls'
 import { type FolderDecision, type SuggestionInput, urlBody } from '#lib/resources/library/schema'
 import { deleteSuggestionsByUrl, lockLibrary } from '#lib/resources/library/store'
 import { resourceKindOf } from '#lib/resources/library/view'
@@ -161,12 +162,12 @@ export async function getSuggestions(
   }>
 > {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const [waiting, imported, ofMembers, ofImports, links, folders] = await Promise.all([
+  const [waiting, imported, ofMembers, ofImports, ofNotes, folders] = await Promise.all([
     countSuggestions(db(), byMembers),
     countSuggestions(db(), byImports),
     listSuggestions(db(), byMembers, shown),
     folder ? listSuggestions(db(), { folder }, shownOfFolder) : listSuggestions(db(), byImports, shown),
-    listLinksNotInLibrary(db(), shown),
+    listSuggestedLinksOfNotes(db()),
     db().suggestion.groupBy({ by: 'folder', where: inFolder(), _count: true, orderBy: { folder: 'asc' } }),
   ])
   return ok({
@@ -175,8 +176,19 @@ export async function getSuggestions(
     folders: folders.map((row) => ({ name: row.folder ?? '', count: row._count })),
     ofMembers,
     ofImports,
-    ofNotes: links.filter((link) => urlBody.safeParse(link).success),
+    ofNotes,
   })
+}
+
+async function listSuggestedLinksOfNotes(tx: Tx): Promise<LinkNotInLibrary[]> {
+  const isMeetingUrl = await readMeetingUrlMatcher(tx)
+
+  // No one can dismiss the links that are left out, so read past them, or they would fill the list over time.
+  for (let limit = shown; ; limit *= 4) {
+    const links = await listLinksNotInLibrary(tx, limit)
+    const suggested = links.filter((link) => urlBody.safeParse(link).success && !isMeetingUrl(link.url))
+    if (suggested.length >= shown || links.length < limit) return suggested.slice(0, shown)
+  }
 }
 
 /** Waiting suggestions, oldest first. */

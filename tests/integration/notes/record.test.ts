@@ -5,6 +5,7 @@ import { setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { db, transaction } from '#lib/db/client'
+import { createSeries } from '#lib/events/series/commands'
 import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
@@ -17,6 +18,7 @@ import { aBoard, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch
 import { aMeeting } from '#tests/support/closed-meeting'
 import { fromNow, hour } from '#tests/support/factories'
 import { deliver } from '#tests/support/mails'
+import { seriesInput } from '#tests/support/series'
 
 const said = 'The outage was our fault'
 const formats = ['md', 'csv', 'json'] as const
@@ -135,4 +137,15 @@ it('leaves the board as it is when a program publishes, unless it says otherwise
   expect(await linesInPublic()).toBe(2)
   accepted(await publishNotes(organizer, eventId, { ...hidden, revision: 1 }))
   expect(await linesInPublic()).toBe(0)
+})
+
+it('gives the editor the calls of all events and series, but only for an organizer', async () => {
+  const { eventId, organizer, moderator } = await aMeeting()
+  const ofEvents = 'https://meet.example.org/events'
+  const ofSeries = 'https://meet.example.org/series'
+  accepted(await createSeries(organizer, seriesInput({ joinUrl: ofSeries })))
+  await db().event.updateMany({ data: { joinUrl: ofEvents } })
+
+  expect((await getBoardPrivacyInfo(organizer, eventId))?.callUrls).toEqual([ofEvents, ofSeries])
+  expect((await getBoardPrivacyInfo(moderator, eventId))?.callUrls).toEqual([])
 })

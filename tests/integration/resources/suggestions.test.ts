@@ -1,7 +1,9 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { closeRateLimiters, limitExternalFetches } from '#lib/http/rate-limits'
+import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, dismissSuggestedUrl } from '#lib/resources/commands-resources'
@@ -16,7 +18,7 @@ import {
   suggestResource,
 } from '#lib/resources/suggestions/suggestions'
 import { searchSite } from '#lib/search/queries'
-import { aMember, codeOf, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { aPaper, notesOn } from '#tests/support/mentions'
 import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
 
@@ -132,4 +134,17 @@ it('suggests the links of published notes, and those of boards only if they are 
     { url: urls[0], label: 'The Tail', topic: 'Latency' },
   ])
   expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([urls[4]])
+})
+
+it('suggests no link to a call, a seat or a board, however many there are', async () => {
+  const { siteUrl } = env()
+  const call = 'https://meet.example.org/tea'
+  const paper = 'https://example.org/b/paper'
+  const { slug } = await anEvent({ joinUrl: `${call}?pwd=1` })
+  const seats = Array.from({ length: 40 }, () => `https://tea.example.org/j/${newId()}.abc`)
+  const urls = [call, ...seats, `${siteUrl}/b/ABCD`, `${siteUrl}/events/${slug}/board`, paper]
+  expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([paper])
+
+  await notesOn('2026-04-01', `## Latency\n\n${urls.join('\n\n')}`)
+  expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([{ url: paper }])
 })

@@ -1,0 +1,18 @@
+import { hasSeatLink } from '#lib/auth/seat-warning'
+import type { Tx } from '#lib/db/client'
+import { env } from '#lib/env'
+import { callUrlMatcher } from '#lib/events/meeting-links/rules'
+import { listCallUrls } from '#lib/events/meeting-links/store'
+
+const boardPath = /^\/(?:b\/|events\/[^/]+\/board(?:\/|$))/
+
+function isBoardUrl(text: string): boolean {
+  const url = URL.parse(text)
+  return url?.host === new URL(env().siteUrl).host && boardPath.test(url.pathname)
+}
+
+/** Returns a test for links to our calls, seats and boards. People paste them into notes, but they are no resources. */
+export async function readMeetingUrlMatcher(tx: Tx): Promise<(url: string) => boolean> {
+  const isCallUrl = callUrlMatcher(await listCallUrls(tx))
+  return (url) => isCallUrl(url) || hasSeatLink(url) || isBoardUrl(url)
+}
