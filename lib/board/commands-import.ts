@@ -1,9 +1,9 @@
 import type { Id } from '#lib/board/model/state'
-import { createBoardIfMissing } from '#lib/board/store/write'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 

@@ -1,10 +1,10 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Id, Privacy } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
-import { createBoardIfMissing } from '#lib/board/store/write'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 
 /** An event's privacy settings. Returns the strictest ones if the event was just deleted. */

@@ -101,16 +101,6 @@ export async function findRsvpWithPerson(eventId: string, personId: string) {
   return db().rsvp.findUnique({ where: { eventId_personId: { eventId, personId } }, include: { person: true } })
 }
 
-/** The privacy settings that all matching events share, for a new event to copy. All are off if no event matches. */
-export async function readCommonPrivacySettings(
-  tx: Tx,
-  where: { id: string } | { seriesId: string },
-): Promise<Pick<Event, 'chathamHouse' | 'notesHidden'>> {
-  const events = await tx.event.findMany({ where, select: { chathamHouse: true, notesHidden: true } })
-  const all = (setting: 'chathamHouse' | 'notesHidden') => events.length > 0 && events.every((event) => event[setting])
-  return { chathamHouse: all('chathamHouse'), notesHidden: all('notesHidden') }
-}
-
 /** The email addresses of an event’s moderators, including invited ones who have not signed in yet. */
 export async function listModeratorEmails(tx: Tx, eventId: string): Promise<string[]> {
   const where = { removedAt: null, moderates: { some: { eventId } } }

@@ -2,9 +2,10 @@ import { boardCommand } from '#lib/board/model/schema'
 import type { Board, Meeting } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry-over'
 import { readBoard, type StoredBoard } from '#lib/board/store/read'
-import { type CommandLogEntry, createBoardIfMissing, saveBoard } from '#lib/board/store/write'
+import { type CommandLogEntry, saveBoard } from '#lib/board/store/write'
 import { CommandBatch } from '#lib/board/write/command-batch'
 import type { Tx } from '#lib/db/client'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 
 export type Member = { id: string; name: string; moderates?: boolean }

@@ -1,4 +1,5 @@
 import type { Participant, Privacy, Settings, Stage } from '#lib/board/model/state'
+import { admitsNoMore } from '#lib/events/rules-inherited-privacy'
 import { writtenKeys } from './seat.ts'
 
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
@@ -22,11 +23,7 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
 /** Whether new settings let more people read a private meeting's notes or names. */
 export function isLessPrivate(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
-  // `admission` says who may join, from `guests` (most open) to `rsvps` (strictest). No more people can join than
-  // before if it is unchanged, was the most open, or becomes the strictest.
-  const admitsNoMore =
-    before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
-  return isPrivate(before) && !admitsNoMore
+  return isPrivate(before) && !admitsNoMore(before.admission, after.admission)
 }
 
 /**

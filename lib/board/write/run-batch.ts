@@ -15,8 +15,9 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#lib/board/store/read'
-import { createBoardIfMissing, saveBoard } from '#lib/board/store/write'
+import { saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'

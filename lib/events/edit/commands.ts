@@ -9,6 +9,7 @@ import { lockAndComputeEventChanges } from '#lib/events/changes/commands-compute
 import { saveCoverAndVenue } from '#lib/events/changes/cover-venue'
 import type { Choices } from '#lib/events/changes/schema'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
+import { inheritPrivacy, readPrivacyOfEvent, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
@@ -40,9 +41,9 @@ export async function createEvent(
     const id = newId()
     const slug = await findUnusedEventSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
-    const privacy = copyOf ? await store.readCommonPrivacySettings(tx, { id: copyOf }) : {}
-    if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))
+    if (!(await store.createEvent(tx, { ...row.value, ...cover, id, slug })))
       throw new Error('A free address was taken.')
+    if (copyOf) await inheritPrivacy(tx, id, await readPrivacyOfEvent(tx, copyOf))
     await storeEventUids(tx, calendarHost(), id)
     await recordAuditEntry(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })
     const saved = await saveCoverAndVenue(tx, { of: 'event', id }, input, extras)
@@ -143,6 +144,7 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     const { event, now } = seats
     if (event.status !== 'draft')
       return fail('conflict', 'not-a-draft', t('Only drafts can be deleted. Cancel or unpublish this event instead.'))
+    const privacy = series && (await readPrivacyOfSeries(tx, series.id))
     const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
@@ -150,6 +152,7 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
         tx,
         await setSkippedDates(tx, series.id, [...series.skipped, event.seriesDate]),
         now,
+        privacy,
       )
     await recordAuditEntry(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)

@@ -5,6 +5,7 @@ import { storeEventUids } from '#lib/events/calendar/calendar-uids'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges } from '#lib/events/changes/commands'
 import { computeSeriesTitleNumbers } from '#lib/events/changes/commands-compute-changes'
+import { inheritPrivacy, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { isSkippedOrCanceled } from '#lib/events/recurrence/rules'
 import type { SeriesDay } from '#lib/events/recurrence/rules-event-dates'
@@ -12,9 +13,10 @@ import { upcomingStartAndEndOf } from '#lib/events/recurrence/rules-event-dates'
 import * as store from '#lib/events/recurrence/store'
 import { enqueueSeatRegulars } from '#lib/events/regulars/commands'
 import { eventRowFromInput } from '#lib/events/rules-event-row'
+import type { InheritedPrivacy } from '#lib/events/rules-inherited-privacy'
 import { withRowsOf } from '#lib/events/rules-with'
 import type { EventMode } from '#lib/events/schema'
-import { createEvent, publishEventRow, readCommonPrivacySettings } from '#lib/events/store'
+import { createEvent, publishEventRow } from '#lib/events/store'
 import { newId } from '#lib/ids'
 
 /** The dates that start after `now`, in order, except those where daylight saving skips the start or end. */
@@ -49,25 +51,31 @@ export function missingSeriesDatesOf(series: Series, events: readonly Slot[], no
 }
 
 /**
- * Creates the upcoming events that a series lacks, and returns their ids. They get the privacy settings of the event
- * `copyOf`, or else those that all the series' events share. Idempotent. The caller must lock the series and its
- * events.
+ * Creates the upcoming events that a series lacks, and returns their ids. Idempotent. The caller must lock the series
+ * and its events.
+ * @param inherited - their privacy, by default that of the latest event. A caller that deletes events reads it first.
  */
-export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
+export async function createMissingSeriesEvents(
+  tx: Tx,
+  series: Series,
+  now: Date,
+  inherited?: InheritedPrivacy | null,
+): Promise<string[]> {
   const days = missingSeriesDatesOf(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await computeSeriesTitleNumbers(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
-  const privacy = await readCommonPrivacySettings(tx, copyOf ? { id: copyOf } : { seriesId: series.id })
-  for (const day of added) made.push(await createOccurrence(tx, series, { ...day, ...privacy }, now))
+  const privacy = inherited ?? (await readPrivacyOfSeries(tx, series.id))
+  for (const day of added) made.push(await createOccurrence(tx, series, day, privacy, now))
   return made
 }
 
 async function createOccurrence(
   tx: Tx,
   series: Series,
-  { date, title, ...privacy }: { date: string; title: string; chathamHouse: boolean; notesHidden: boolean },
+  { date, title }: { date: string; title: string },
+  privacy: InheritedPrivacy | null,
   now: Date,
 ): Promise<string> {
   const row = eventRowFromInput({
@@ -82,8 +90,9 @@ async function createOccurrence(
   const id = newId()
   const slug = await findUnusedEventSlug(tx, id, row.value)
   const { id: seriesId, coverId, coverAlt } = series
-  if (!(await createEvent(tx, { ...row.value, ...privacy, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
+  if (!(await createEvent(tx, { ...row.value, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
+  await inheritPrivacy(tx, id, privacy)
   await storeEventUids(tx, calendarHost(), id)
   if (series.publishes) {
     await publishEventRow(tx, id, now)

@@ -6,6 +6,7 @@ import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events
 import { saveCoverAndVenue } from '#lib/events/changes/cover-venue'
 import type { Choices } from '#lib/events/changes/schema'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
+import { readPrivacyOfEvent, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
 import { startDueAnnouncements } from '#lib/events/invitations/commands'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
@@ -34,7 +35,8 @@ export async function createSeries(
   return runTransactionOrRollBack(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
-    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx), copyOf)
+    const privacy = copyOf ? await readPrivacyOfEvent(tx, copyOf) : null
+    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx), privacy)
     if (made.length === 0) return allDatesPassed()
     await setSeriesOwnerIfNone(tx, series.id, actor)
     await startDueAnnouncements(tx, { seriesId: series.id })
@@ -67,10 +69,11 @@ export async function editSeries(
     const plan = await computeSeriesEventChanges(tx, series, next.value, now)
     if (!plan.ok) return plan
     const { changes, events, removed, skipped } = plan.value
+    const privacy = await readPrivacyOfSeries(tx, id)
     await applyChanges(tx, actor, removed)
     await store.setSeriesDateOfEvents(tx, events)
     await applyChanges(tx, actor, changes, choices)
-    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
+    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now, privacy)
     await setSeriesOwnerIfNone(tx, id, actor)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })

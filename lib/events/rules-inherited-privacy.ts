@@ -1,0 +1,26 @@
+import type { BoardDefaults } from '#lib/site/schema-board-defaults'
+import type { Admission } from '#lib/site/view'
+
+/** The settings that say who can join a board and who sees what. A copy and a series' new events inherit them. */
+export type InheritedPrivacy = Pick<
+  BoardDefaults,
+  'chathamHouse' | 'notesHidden' | 'admission' | 'topicsHidden' | 'authorsHidden' | 'votesHidden' | 'votesNamed'
+>
+
+/** Whether `after` admits no one new. `guests` is the most open and `rsvps` the strictest. The others have no order. */
+export function admitsNoMore(before: Admission, after: Admission): boolean {
+  return before === after || before === 'guests' || after === 'rsvps'
+}
+
+/** The stricter choice for each setting. Where neither is stricter, that of `first`. */
+export function stricterPrivacyOf(first: InheritedPrivacy, second: InheritedPrivacy): InheritedPrivacy {
+  return {
+    chathamHouse: first.chathamHouse || second.chathamHouse,
+    notesHidden: first.notesHidden || second.notesHidden,
+    admission: admitsNoMore(first.admission, second.admission) ? second.admission : first.admission,
+    topicsHidden: first.topicsHidden || second.topicsHidden,
+    authorsHidden: first.authorsHidden || second.authorsHidden,
+    votesHidden: first.votesHidden || second.votesHidden,
+    votesNamed: first.votesNamed && second.votesNamed,
+  }
+}
