@@ -31,6 +31,10 @@ async function aLaptopSite() {
     event.id,
   )
 
+  // Only a community that uses check-in sends QR codes.
+  const other = await laptop.meeting('Rehearsal')
+  await laptop.rows(`INSERT INTO "WalkIn" ("id", "eventId", "name", "cameAt") VALUES ($1, $1, 'Wes', now())`, other.id)
+
   await api.post('/api/subscriptions', { data: { email: 'ana@example.org' } })
   const token = linkTo(await awaitMail(api, 'ana@example.org', /Confirm/), '/subscribe/')
     .split('/')

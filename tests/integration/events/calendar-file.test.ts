@@ -45,8 +45,8 @@ it('is an invitation for guests with a seat, signed in or by mailed link', async
   valued(await rsvpAsMember(ana, event.id))
   await deliver()
   const [mail] = await mailbox(ana.email)
-  const link = /\S+\/calendar\.ics\?rsvp=\S+/.exec(mail?.text ?? '')?.[0] ?? ''
-  const token = new URL(link).searchParams.get('rsvp') ?? ''
+  const links = await getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp'))))
+  const token = new URL(links?.file ?? '', local.siteUrl).searchParams.get('rsvp') ?? ''
   const [sent] = await invitations(ana.email)
   for (const file of [await fileOf(event, ana), await fileOf(event, visitor, token)]) {
     expect([file.method, file.value('uid'), file.attendees]).toEqual(['REQUEST', sent?.uid, 1])

@@ -64,7 +64,7 @@ it('writes the time as the site has chosen', async () => {
   valued(await save({ place: 'Front room' }))
   await deliver()
   const [mail] = await mailbox('ana@example.org')
-  expect(mail?.text).toContain('Thursday, July 9, 18:00 – 19:00 PT')
+  expect(mail?.text).toContain('Thursday, July 9, 18:00 – 19:00\nFront room')
 })
 
 it('mails guests a new title, also for their calendar', async () => {

@@ -7,7 +7,15 @@ const actions = { rsvp: nothing, cancel: nothing, undo: nothing }
 
 const member = { kind: 'member', role: 'member', name: 'Ana' }
 const organizer = { ...member, role: 'organizer' }
-const event = { slug: 'chat', status: 'published', capacity: null, going: 1, mine: null, moderates: false }
+const event = {
+  slug: 'chat',
+  status: 'published',
+  capacity: null,
+  going: 1,
+  mine: null,
+  moderates: false,
+  hasNotes: false,
+}
 const visitorsPage = {
   actor: { kind: 'visitor' },
   query: {},
