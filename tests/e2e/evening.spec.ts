@@ -202,7 +202,8 @@ async function arrive() {
 
   // Olga and Lisa are too early, and leave their pages open.
   await olga.laptop.goto('/')
-  await expectToRead(olga.laptop, 'Next event')
+  await expect(olga.laptop.locator('.next-event')).toContainText('Coffee #2')
+  await expect(olga.laptop.getByText('Live now')).toBeHidden()
   await pressInMail(lisa.laptop, await lisa.mail(lastReminder), toCall)
   await expectToRead(lisa.laptop, 'The meeting isn’t open yet.')
   await clock.skipTo(tonight('17:50'))
