@@ -32,10 +32,14 @@ async function aWorker() {
 /** An email whose job is due in an hour, after this many failed attempts. */
 async function aMail(name: string, attempts: number): Promise<void> {
   const { email: to } = await aMember(name)
-  const { id } = await transaction((tx) => enqueueMail(tx, { kind: 'role-changed', to, payload: { role: 'member' } }))
-  await db().$executeRaw`
-    UPDATE graphile_worker._private_jobs SET attempts = ${attempts}, run_at = now() + interval '1 hour'
-     WHERE key = ${`mail:${id}`}`
+
+  // In one transaction, or a running worker could take the job before it is postponed.
+  await transaction(async (tx) => {
+    const { id } = await enqueueMail(tx, { kind: 'role-changed', to, payload: { role: 'member' } })
+    await tx.$executeRaw`
+      UPDATE graphile_worker._private_jobs SET attempts = ${attempts}, run_at = now() + interval '1 hour'
+       WHERE key = ${`mail:${id}`}`
+  })
 }
 
 const mailJobs = () => db().$queryRaw`
