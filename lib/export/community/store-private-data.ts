@@ -46,8 +46,8 @@ const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WH
 
 // An invitation that only reached the local mailbox doesn't count, so the site that imports this can still send it.
 const sentInvitations = `(SELECT * FROM "Invitation" WHERE ("eventId", "email") NOT IN (${locallyInvitedSql}))`
-const announcementsByEmail = `(SELECT "email", array_agg("eventId" ORDER BY "eventId") AS "eventIds"
-  FROM ${sentInvitations} sent WHERE "announced" GROUP BY "email")`
+const announcementsByEmail = `(SELECT "email", array_agg(e."id" ORDER BY e."startsAt", e."id") AS "eventIds"
+  FROM ${sentInvitations} sent JOIN "Event" e ON e."id" = sent."eventId" WHERE "announced" GROUP BY "email")`
 
 const listQueries: Record<ListName, ListQuery> = {
   texts: {

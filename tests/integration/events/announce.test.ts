@@ -149,7 +149,7 @@ it('previews the email for the organizer, without the link to join', async () =>
   expect(sent?.subject).toBe(mail.subject)
   expect(sent?.html).toBe(
     mail.html
-      .replace('/invitation/preview', `/invitation/${tokenIn(sent, 'invitation')}`)
+      .replaceAll('/invitation/preview', `/invitation/${tokenIn(sent, 'invitation')}`)
       .replace('/preview', `/${token}`),
   )
   expect(sent?.text).not.toContain('example.org/room')

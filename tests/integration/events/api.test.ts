@@ -131,7 +131,7 @@ it('writes, tries out, schedules, stops and sends a message, and says who got it
   expect(await ask(message.POST, which, { action: 'stop' })).toBe('message-sent')
   expect(await ask(messages.GET, { eventId: event.id })).toEqual({
     messages: [{ id: which.messageId, subject: text.subject, state: 'sent', at: expect.any(String), mailed: 1 }],
-    recipients: { going: 1, waitlist: 0, last: 0, subscribers: 0 },
+    recipients: { going: 1, waitlist: 0, last: 0, subscribers: 0, unanswered: 0 },
     tags: [],
   })
 })
