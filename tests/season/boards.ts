@@ -7,8 +7,7 @@ import { fail, type Result } from '#lib/result'
 import { claimOf, post } from '#tests/season/browser'
 import { meetingOf, recordUse } from '#tests/season/meetings'
 import type { UserScene } from '#tests/season/step'
-import { isAppointed, organizerName } from '#tests/season/users'
-import { showTopicsToOrganizer } from '#tests/season/words'
+import { isAppointed } from '#tests/season/users'
 
 // A user's browser on a board. It records in the world what the site accepts.
 
@@ -18,8 +17,7 @@ type WithoutId<Command> = Command extends unknown ? Omit<Command, 'id'> : never
 export type Order = WithoutId<BoardCommandInput>
 
 /** Loads the board's page. */
-export async function look({ world, user, event }: UserScene): Promise<Result<BoardPage>> {
-  if (user.name === organizerName) showTopicsToOrganizer(world)
+export async function look({ user, event }: UserScene): Promise<Result<BoardPage>> {
   return getBoard(await claimOf(user, event), event.id)
 }
 

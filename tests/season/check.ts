@@ -1,17 +1,19 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Breach } from '#tests/season/breach'
-import { collectMail } from '#tests/season/inbox'
+import { collectMail, type Mail } from '#tests/season/inbox'
 import { checkInvariants } from '#tests/season/invariants'
 import { isClosed, recordMeetings } from '#tests/season/meetings'
 import { agreement } from '#tests/season/oracles/agreement'
+import { invitations } from '#tests/season/oracles/invitations'
 import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
 import { onePerson } from '#tests/season/oracles/one-person'
 import { secrets } from '#tests/season/oracles/secrets'
+import { shownNames } from '#tests/season/oracles/shown-names'
 import { recordViews } from '#tests/season/oracles/twins'
 import { type Reading, readEvent, readMail, readSite, readWithSeats } from '#tests/season/readings'
 import type { User } from '#tests/season/users'
-import { noteChoices, readEvents, type StoredEvent, type World } from '#tests/season/world'
+import { noteChoices, type Person, readEvents, type StoredEvent, type World } from '#tests/season/world'
 
 /** What an oracle gets after a step: the events that it touched, and what people can read now. */
 export type Evidence = {
@@ -20,6 +22,8 @@ export type Evidence = {
   /** All events before the step. */
   earlier: StoredEvent[]
   readings: Reading[]
+  /** The emails that have just arrived. */
+  delivered: [Person, Mail][]
   /** Who has just acted. */
   actor: User | undefined
   /** Whether the step was a milestone, after which everything is checked. */
@@ -28,7 +32,7 @@ export type Evidence = {
 
 type Oracle = (evidence: Evidence) => Iterable<Breach> | AsyncIterable<Breach>
 
-const oracles: Oracle[] = [secrets, onePerson, agreement, offered, kept]
+const oracles: Oracle[] = [invitations, shownNames, secrets, onePerson, agreement, offered, kept]
 
 /**
  * Reads what the last step changed and sent, and checks it.
@@ -41,14 +45,18 @@ export async function check(world: World, actor?: User): Promise<void> {
   recordMeetings(world)
   const delivered = await collectMail(world)
   await checkInvariants(world, earlier, delivered)
-  const evidence = await gather(world, earlier, actor)
+  const evidence = { ...(await gather(world, earlier, actor)), delivered }
   evidence.readings.push(...delivered.flatMap(([person, mail]) => readMail(world, person, mail)))
   recordViews(evidence)
   for (const oracle of oracles) for await (const breach of oracle(evidence)) throw breach
 }
 
 /** Reading is what takes a season's time. So after most steps, only the events that changed are read. */
-async function gather(world: World, earlier: StoredEvent[], actor: User | undefined): Promise<Evidence> {
+async function gather(
+  world: World,
+  earlier: StoredEvent[],
+  actor: User | undefined,
+): Promise<Omit<Evidence, 'delivered'>> {
   const milestones = milestonesOf(world)
   const everything = milestones.some((one) => !world.milestones.includes(one))
   world.milestones = milestones

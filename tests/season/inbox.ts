@@ -24,8 +24,10 @@ export type Mail = {
   eventIds: string[]
   /** The event, if the email asks to confirm an RSVP. */
   requestEvent: string | null
-  /** Those of the events that it names because the reader is invited. */
+  /** The events for which it offers a seat, or that it names because the reader is invited. */
   invitedTo: string[]
+  /** By event: its place when the email arrived, or null for online. */
+  placesThen: Map<string, string | null>
   entries: Entry[]
   isBulk: boolean
   receivedAt: number
@@ -39,6 +41,8 @@ type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text' | 'requestEvent'> & {
 
 /** Emails put right-to-left titles between these marks. */
 const withoutIsolates = (text: string) => text.replace(/[\u2068\u2069]/g, '')
+
+const seatButton = /(?<=(?:Save my seat|Ask for a seat)\W+http\S+\/invitation\/)[\w-]+/g
 
 /** Moves new emails from the local mailbox to their readers, and returns them. */
 export async function collectMail(world: World): Promise<[Person, Mail][]> {
@@ -65,15 +69,27 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
     const mail = {
       ...row,
       eventIds: named.map(({ id }) => id),
-      invitedTo: invitations.filter((id) => named.some((event) => event.id === id)),
+      invitedTo: [
+        ...invitations.filter((id) => named.some((event) => event.id === id)),
+        ...(text.match(seatButton) ?? []),
+      ],
+      placesThen: new Map(world.events.map(({ id, place }) => [id, place])),
       entries: attachments.flatMap(({ content }) => entriesIn(content, world.time)),
-      isBulk: invitations.length === parts.length || (row.kind === 'guest-message' && !payload.includes('rsvpId')),
+      isBulk:
+        invitations.length === parts.length ||
+        row.kind === 'notes-missed' ||
+        (row.kind === 'guest-message' && !payload.includes('rsvpId')),
       receivedAt: world.time,
     }
     person.inbox.push(mail)
     world.history.push(`    ${mail.to} gets “${mail.subject}” (${mail.kind})`)
     return [[person, mail]]
   })
+}
+
+/** An invitation promises nothing to someone who has unsubscribed or was blocked since. */
+export function mailsSinceOnList({ inbox, offListAt = 0 }: Person): Mail[] {
+  return inbox.filter(({ receivedAt }) => receivedAt > offListAt)
 }
 
 /** The tokens of the buttons that invite a person to an event, in the emails to their current address. */

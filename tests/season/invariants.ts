@@ -12,7 +12,7 @@ import { withRowsOf } from '#lib/events/rules-with'
 import { getMeetingLinkAndDoorCode } from '#lib/events/venue/venue'
 import { guestRows } from '#lib/export/rules-guests'
 import { Breach } from '#tests/season/breach'
-import { calendarOf, type Entry, invitationTokens, type Mail } from '#tests/season/inbox'
+import { calendarOf, type Entry, invitationTokens, type Mail, mailsSinceOnList } from '#tests/season/inbox'
 import { countHeads, meetingOf, tookPart } from '#tests/season/meetings'
 import { hasActiveRsvp } from '#tests/season/users'
 import {
@@ -204,7 +204,7 @@ export function checkSecrets(world: World, person: Person, events: StoredEvent[]
   }
 }
 
-const aboutNotes = ['notes-drafted', 'event-thanks']
+const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-missed']
 
 function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))
@@ -281,7 +281,7 @@ function checkLastMail(world: World, person: Person, event: StoredEvent): void {
   if (!last && isInvitedLater(world, event, rsvp)) return
   if (!last) throw breach('never got an email')
   if (saysCanceled(last)) throw breach('last heard that it is canceled')
-  if (!last.text.includes(formatEventTime({ ...event, hasTime: true }, 'h12'))) throw breach('has another time')
+  if (!namesTime(last, event, own)) throw breach('has another time')
   if (!namesPlace(last, event, rsvp) && !hasChosenPlaceSince(world, last, event, rsvp))
     throw breach('has another place')
 }
@@ -294,27 +294,38 @@ function hasChosenPlaceSince(world: World, mail: Mail, event: StoredEvent, rsvp:
 
 /** People who were invited and have not answered know the same, if the organizer chose to tell them. */
 function checkInvited(world: World, person: Person, event: StoredEvent): void {
-  const last = person.inbox.findLast(({ invitedTo }) => invitedTo.includes(event.id))
-  if (!last || person.leftList || rsvpOf(event, person)) return
+  const last = mailsSinceOnList(person).findLast(({ invitedTo }) => invitedTo.includes(event.id))
+  if (!last || rsvpOf(event, person)) return
   if ((world.untold.get(`${event.id} ${person.id}`) ?? 0) > last.receivedAt) return
   const breach = (what: string) =>
     new Breach('Invited people hear of a change', `${person.name} ${what}: ${labelOf(event)}`)
   if (saysCanceled(last) !== (event.status === 'cancelled')) throw breach(`does not know that it is ${event.status}`)
   if (event.status === 'cancelled') return
-  if (!last.text.includes(formatEventTime({ ...event, hasTime: true }, 'h12'))) throw breach('has another time')
-  if (!namesPlace(last, event, undefined)) throw breach('has another place')
+  if (!namesTime(last, event, undefined)) throw breach('has another time')
+
+  // An email with the notes of an earlier event gives only the time.
+  const knowsPlace = last.eventIds.includes(event.id)
+    ? namesPlace(last, event, undefined)
+    : last.placesThen.get(event.id) === event.place
+  if (!knowsPlace) throw breach('has another place')
 }
 
 /** Whatever happened to an event, the buttons in the emails to its invited people still open it. */
 async function checkButtons(world: World, event: StoredEvent): Promise<void> {
-  // A thank-you has a button for the next event, but doesn't keep the organizer from skipping or unpublishing that.
-  const mustWork = ({ kind }: Mail) => kind !== 'event-thanks' || event.status !== 'draft'
-  for (const person of world.people.filter(({ leftList }) => !leftList))
-    for (const token of invitationTokens({ ...person, inbox: person.inbox.filter(mustWork) }, event)) {
+  for (const person of world.people)
+    for (const token of invitationTokens({ ...person, inbox: mailsSinceOnList(person) }, event)) {
       const page = await getInvitation(visitor, token)
       if (!page.ok)
         throw new Breach('An invitation’s button works', `${person.name}, ${labelOf(event)}: ${page.failure.message}`)
     }
+}
+
+/** An RSVP for the room gets the time without its zone. Someone without a seat may have switched to online since. */
+function namesTime({ text }: Mail, event: StoredEvent, rsvp: Rsvp | undefined): boolean {
+  const mayLackZone = rsvp && event.separateSeats && (attends(event, rsvp, 'in-person') || !isGoing(rsvp))
+  const mode = mayLackZone ? 'in-person' : event.mode
+
+  return text.includes(formatEventTime({ ...event, mode, hasTime: true }, 'h12'))
 }
 
 function namesPlace({ text }: Mail, event: StoredEvent, rsvp: Rsvp | undefined): boolean {

@@ -1,5 +1,6 @@
 import type { User } from '#tests/season/users'
-import { isOver, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+import { wordsIn } from '#tests/season/words'
+import { isOver, type Person, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
 
 /** Who came to an event and what they did there, by the names of users. */
 export type Meeting = {
@@ -28,6 +29,12 @@ export type Meeting = {
   published: Set<string>
   /** Who has saved the notes. */
   editors: Set<string>
+  /** The topics that the organizer has accepted for the event's emails. */
+  accepted: Set<string>
+  /** Who can't make it at the event's current start. */
+  declined: Set<string>
+  /** Who said yes or no to “Show my name” for this event itself. */
+  showsName: Map<string, boolean>
   /** The event after the step before. */
   before?: StoredEvent
 }
@@ -38,6 +45,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ chathamHouse: false, notesHidden: false, walkIns: 0, votes: [] },
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
+    ...{ accepted: new Set(), declined: new Set(), showsName: new Map() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -71,6 +79,25 @@ export function recordCheckIn({ checkedIn }: Meeting, name: string, by: 'door' |
   if (!checkedIn.has(name)) checkedIn.set(name, by)
 }
 
+/** @param shown - what the organizer read before pressing the button */
+export function recordAcceptedTopics(world: World, event: StoredEvent, shown: string | string[]): void {
+  for (const { text } of wordsIn(world, shown)) meetingOf(world, event).accepted.add(text)
+}
+
+/** Whether a person wants their name on the event's page. */
+export function choseToBeNamed({ showsName, chathamHouse }: Meeting, person: Person): boolean {
+  return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse)
+}
+
+/** A new start ends every “Can’t make it”. Any other change isn't sent to those people, even if they take it back later. */
+function updateDeclines(world: World, before: StoredEvent, event: StoredEvent): void {
+  const { declined } = meetingOf(world, event)
+  if (before.startsAt.getTime() !== event.startsAt.getTime()) declined.clear()
+  if (before.revision === event.revision) return
+
+  for (const { id, name } of world.people) if (declined.has(name)) world.untold.set(`${event.id} ${id}`, world.time)
+}
+
 /** Whether an event has moved into the future and to after its end, without published notes. */
 const isPutOff = (before: StoredEvent, after: StoredEvent): boolean =>
   !hasStarted(after) && before.endsAt <= after.startsAt && after.notes?.status !== 'published'
@@ -84,6 +111,7 @@ export function recordMeetings(world: World): void {
       meeting.walkIns = 0
     }
     if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
+    if (meeting.before) updateDeclines(world, meeting.before, event)
     meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)

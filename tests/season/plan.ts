@@ -4,12 +4,14 @@ import * as accounts from '#tests/season/steps-accounts'
 import * as board from '#tests/season/steps-board'
 import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
+import * as invitations from '#tests/season/steps-invitations'
 import * as links from '#tests/season/steps-links'
 import * as meetings from '#tests/season/steps-meetings'
 import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
 import * as series from '#tests/season/steps-series'
+import * as shownNames from '#tests/season/steps-shown-names'
 import * as stranger from '#tests/season/steps-stranger'
 import * as talks from '#tests/season/steps-talks'
 import * as time from '#tests/season/steps-time'
@@ -27,6 +29,8 @@ const anything = weighted(
   [6, guests.anyStep],
   [7, organizer.anyEventStep],
   [4, organizer.anyPeopleStep],
+  [1, invitations.anyStep],
+  [1, shownNames.anyStep],
   [1, time.wait],
 )
 
@@ -69,6 +73,25 @@ const arrival = inOrder(
 
 /** Topics arrive between the organizer's look at an invitation and its sending. */
 const slowInvitation = inOrder(time.stopWorker, organizer.announce, board.propose, time.startWorker)
+const missedInvitation = inOrder(invitations.leaveUninvited, organizer.announce, invitations.subscribeLate)
+
+const cantMakeIt = inOrder(
+  invitations.decline,
+  maybe(fc.oneof(organizer.message, organizer.move, organizer.anyEventStep)),
+  rarely(invitations.undoDecline),
+)
+
+/** The organizer may press twice, or people answer and propose while the message is queued. */
+const topicsMessage = fc.oneof(
+  inOrder(invitations.sendTopics, maybe(invitations.sendTopics)),
+  inOrder(
+    time.stopWorker,
+    invitations.sendTopics,
+    fc.oneof(links.acceptOnLaptop, invitations.decline, board.propose),
+    time.startWorker,
+  ),
+)
+
 const earlyClose = inOrder(
   board.close,
   fc.oneof(organizer.announce, guests.saveSeat, anything),
@@ -143,16 +166,22 @@ const oneEvent = inOrder(
   fc.oneof(
     { weight: 2, arbitrary: maybe(inOrder(organizer.announce, anything)) },
     { weight: 1, arbitrary: slowInvitation },
+    { weight: 1, arbitrary: missedInvitation },
   ),
+  mostly(shownNames.anyStep),
   guests.rush,
+  mostly(cantMakeIt),
+  rarely(invitations.declineWithRsvp),
   mostly(fc.oneof(guests.setRegular, series.book, series.bookAndUndo)),
   maybe(organizer.giveRole),
   mostly(inOrder(talks.addTalk, talks.addTalk, rarely(talks.declineTalk))),
   beforeMeeting,
+  maybe(invitations.acceptTopics),
   organizer.approve,
   episode,
   fc.oneof({ weight: 4, arbitrary: episode }, { weight: 1, arbitrary: earlyClose }),
   time.lastDay,
+  mostly(topicsMessage),
   guests.giveUpSeat,
   episode,
   time.joinOpens,

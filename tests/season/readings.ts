@@ -27,7 +27,7 @@ import { claimOf } from '#tests/season/browser'
 import type { Mail } from '#tests/season/inbox'
 import { type Standing, standingOf } from '#tests/season/standing'
 import { actorOf, organizerName, type User, visitorName } from '#tests/season/users'
-import type { Person, StoredEvent, World } from '#tests/season/world'
+import { isQuiet, type Person, type StoredEvent, type World } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
 // What people can read: the results of the queries that pages and routes call, exports, search, feeds and emails.
@@ -52,6 +52,7 @@ type Source = {
 }
 
 export const board = 'the board'
+export const eventPage = 'the event’s page'
 export const editor = 'the notes editor'
 
 const onTheBoard: Source['differsBy'] = ['appointed', 'moderator', 'onBoard', 'tookPart']
@@ -84,7 +85,7 @@ const sources: Record<string, Source> = {
     differsBy: ['moderator', 'onBoard', 'tookPart'],
     needsBoard: true,
   },
-  'the event’s page': {
+  [eventPage]: {
     read: ({ actor, event }) =>
       Promise.all([
         getEvent(actor, event.slug),
@@ -194,7 +195,7 @@ export async function readSite(world: World): Promise<Reading[]> {
       }),
       ...(user.name === organizerName && world.workerRuns && { 'the private part of the export': files.private }),
       ...((user.name === visitorName || user.account === world.people[0]) && { 'the search': search(world, actor) }),
-      ...(user.account === world.people.at(-1) && { 'their own data': getOwnData(actor) }),
+      ...(user.account === world.people.findLast((one) => !isQuiet(one)) && { 'their own data': getOwnData(actor) }),
       ...(user.forwarded && { 'a forwarded invitation': getInvitation(actor, user.forwarded.token) }),
     }
     return Object.entries(values).map(async ([source, value]) => ({

@@ -13,7 +13,7 @@ import { settle } from '#tests/season/step'
 import { whereabouts } from '#tests/season/steps-organizer'
 import { absentName, newUser, organizerName, signIn, strangerName, type User, visitorName } from '#tests/season/users'
 import { wordsOfUser } from '#tests/season/words'
-import { guestNames, names, type Person, type World } from '#tests/season/world'
+import { guestNames, names, type Person, quietNames, type World } from '#tests/season/world'
 import { aMember, valued } from '#tests/support/factories'
 import { emptyTables } from '#tests/support/rows'
 
@@ -91,13 +91,14 @@ async function play(plan: Plan, swaps = false): Promise<Outcome> {
   }
 }
 
-/** A new community with a series and a draft. The five members are subscribers and have a tag. */
+/** A new community with a series and a draft. The members are subscribers and have a tag. */
 async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<World> {
   await db().$executeRawUnsafe(emptyTables)
   await setClock(firstDay)
   const organizer = await aMember(organizerName, 'organizer')
   const people: Person[] = []
-  for (const name of names) people.push({ ...(await aMember(name)), blocked: false, unsubscribed: false, inbox: [] })
+  for (const name of [...names, ...quietNames])
+    people.push({ ...(await aMember(name)), blocked: false, unsubscribed: false, inbox: [] })
   for (const person of people) valued(await setOwnSubscription(person, 'on'))
   await db().person.updateMany({ where: { role: 'member' }, data: { tags: ['friend'] } })
   const accounts = [organizer, ...people, await aMember(absentName)]
@@ -123,7 +124,6 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
     linkUsers: [],
     words: users.flatMap(({ name }) => (name === visitorName ? [] : wordsOfUser(name))),
     wordsMade: 0,
-    seenByOrganizer: new Set(),
     meetings: new Map(),
     twin: newTwin(swaps),
     milestones: [],

@@ -9,7 +9,7 @@ import { userStep } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
 import { declineSeat } from '#tests/season/steps-links'
 import { isGuest, signIn } from '#tests/season/users'
-import { guestNames, names } from '#tests/season/world'
+import { guestNames, isQuiet, names } from '#tests/season/world'
 import { aMember } from '#tests/support/factories'
 
 export const guestSignsIn = userStep(
@@ -33,7 +33,7 @@ export const useForwarded = userStep(
   {},
   async (scene) => {
     const { world, user, event } = scene
-    const from = world.people.findLast((person) => invitationTokens(person, event).length > 0)
+    const from = world.people.findLast((person) => !isQuiet(person) && invitationTokens(person, event).length > 0)
     const [token] = from ? invitationTokens(from, event) : []
     if (!from || !token || user.account) return null
     user.forwarded = { token, from: from.name }

@@ -153,7 +153,7 @@ const objectToChange = step(
   },
 )
 
-async function setSubscription(person: Person, to: 'on' | 'off') {
+export async function setSubscription(person: Person, to: 'on' | 'off') {
   const token = to === 'off' && lastToken(person.inbox, 'unsubscribe')
   const done = await (token ? unsubscribe(token) : setOwnSubscription(person, to))
   if (done.ok) person.unsubscribed = to === 'off'

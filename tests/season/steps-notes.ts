@@ -12,7 +12,7 @@ import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
 import { actorOf } from '#tests/season/users'
-import { newWord, plant, showTopicsToOrganizer, wordsIn } from '#tests/season/words'
+import { newWord, plant, wordsIn } from '#tests/season/words'
 import { guestNames, names } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 import { uploadOf } from '#tests/support/imports'
@@ -38,7 +38,6 @@ async function addLine({ world, user, event }: UserScene, save: typeof saveNotes
     meeting.saved.add(text)
     if (isPublic) meeting.published.add(text)
   }
-  if (isPublic) showTopicsToOrganizer(world)
   return done
 }
 

@@ -14,6 +14,7 @@ import { eventPatchBody } from '#lib/events/edit/schema'
 import { toEditableEvent } from '#lib/events/edit/view'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { announceEvent } from '#lib/events/invitations/commands'
+import { getAnnouncement } from '#lib/events/invitations/queries'
 import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { blockPerson, unblockPerson } from '#lib/events/organize/commands-block-person'
@@ -26,11 +27,12 @@ import { seriesBody } from '#lib/events/series/schema'
 import { saveVenue } from '#lib/events/venue/venue'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
+import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
+import { recordAcceptedTopics } from '#tests/season/meetings'
 import { type Scene, step, userStep, weighted } from '#tests/season/step'
 import { signIn } from '#tests/season/users'
-import { showTopicsToOrganizer } from '#tests/season/words'
 import { addDays, isOver, periodOf, places, rsvpOf } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
@@ -280,10 +282,11 @@ const remove = step('PERSON is removed from EVENT', {}, ({ world, person, event 
   removeGuest(world.organizer, event.id, person.id),
 )
 
-export const announce = step('EVENT is announced', {}, ({ world, event }) => {
-  // The page with the button shows the email.
-  showTopicsToOrganizer(world)
-  return announceEvent(world.organizer, event.id)
+export const announce = step('EVENT is announced', {}, async ({ world, event }) => {
+  const { mail, topics } = valued(await getAnnouncement(world.organizer, event.id, readTopicTeaser))
+  const done = await announceEvent(world.organizer, event.id, { action: 'send', topics })
+  if (done.ok) recordAcceptedTopics(world, event, mail.text)
+  return done
 })
 
 const holdInvitation = step('The invitation to EVENT is held, or resumed', {}, ({ world, event }) =>

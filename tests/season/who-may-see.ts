@@ -1,5 +1,5 @@
-import { isClosed, type Meeting, meetingOf } from '#tests/season/meetings'
-import type { Reading } from '#tests/season/readings'
+import { choseToBeNamed, isClosed, type Meeting, meetingOf } from '#tests/season/meetings'
+import { eventPage, type Reading } from '#tests/season/readings'
 import { type Standing, standingOf } from '#tests/season/standing'
 import { participantsOf, type User } from '#tests/season/users'
 import type { Word, WordKind } from '#tests/season/words'
@@ -19,6 +19,9 @@ type Case = {
   meeting: Meeting
   /** A moderator has hidden the word on the event's board. */
   hidden: boolean
+  source: string
+  /** The owner chose “Show my name”. */
+  named: boolean
 }
 
 /** `lasts`: also after the word was taken back, or its owner's account was deleted. */
@@ -80,6 +83,10 @@ const table: Record<string, Row> = {
       return isListed(one) && !one.hidden && (is.tookPart || is.editor || (is.onBoard && !namesArePrivate))
     },
   },
+  'Anyone sees on an event’s page the names of those who chose that': {
+    kinds: ['name'],
+    allows: ({ source, named }) => source === eventPage && named,
+  },
   'Moderators see the names on their board, also hidden ones': {
     kinds: ['name'],
     allows: (one) => one.is.moderator && isListed(one),
@@ -108,7 +115,7 @@ const table: Record<string, Row> = {
 const isListed = ({ owner, meeting }: Case) => (meeting.chathamHouse ? meeting.opened : meeting.onBoard).has(owner.name)
 
 /** Whether a row of the table lets this word be in this reading. */
-export function maySee(world: World, { user: reader, about }: Reading, word: Word): boolean {
+export function maySee(world: World, { user: reader, about, source }: Reading, word: Word): boolean {
   const owner = world.users.find(({ name }) => name === word.by)
   if (!owner) throw new Error(`No one typed ${word.text}.`)
   const rows = Object.values(table).filter(({ kinds, lasts }) => kinds.includes(word.kind) && (lasts || !word.removed))
@@ -127,6 +134,8 @@ export function maySee(world: World, { user: reader, about }: Reading, word: Wor
       reader,
       event,
       hidden,
+      source,
+      named: world.people.some((person) => person === owner.account && choseToBeNamed(meetingOf(world, event), person)),
       is: standingOf(world, event, reader),
       meeting: meetingOf(world, event),
     }

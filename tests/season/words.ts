@@ -70,8 +70,3 @@ export function recordsIn(value: unknown): string[] {
   )
   return [JSON.stringify(plain), ...nested.flatMap(recordsIn)]
 }
-
-/** Records that the organizer has seen the topics so far. */
-export function showTopicsToOrganizer(world: World): void {
-  for (const { kind, text, held } of world.words) if (kind === 'topic' && !held) world.seenByOrganizer.add(text)
-}

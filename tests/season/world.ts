@@ -12,6 +12,10 @@ import type { Word } from '#tests/season/words'
 export const names = ['Anaquill', 'Benquill', 'Cleoquill', 'Devquill', 'Eliquill'] as const
 export type Name = (typeof names)[number]
 
+/** Members whom no step draws by name. Without them, hardly an invitation would stay unanswered. */
+export const quietNames = ['Ivyquill', 'Joyquill']
+export const isQuiet = ({ name }: Person): boolean => quietNames.includes(name)
+
 /** They come with just a name. */
 export const guestNames = ['Fayquill', 'Gusquill', 'Hedyquill'] as const
 
@@ -22,8 +26,16 @@ export const places = [
   '“Café Größe” (2nd fl.); 東京 ☕️',
 ] as const
 
-/** A member of the community, with what they chose and received. `leftList` if they were ever unsubscribed or blocked. */
-export type Person = Member & { blocked: boolean; unsubscribed: boolean; leftList?: true; inbox: Mail[] }
+/** A member of the community, with what they chose and received. */
+export type Person = Member & {
+  blocked: boolean
+  unsubscribed: boolean
+  /** The last time at which they were unsubscribed or blocked. */
+  offListAt?: number
+  /** Whether they chose “Show it at future events too”. */
+  remembersName?: boolean
+  inbox: Mail[]
+}
 
 /** An event as it is stored. `helpers` have a role, and include the `moderators`. Both are ids of people. */
 export type StoredEvent = Event & {
@@ -67,8 +79,6 @@ export type World = {
   /** Who typed what. */
   words: Word[]
   wordsMade: number
-  /** The texts of the topics that the organizer can have seen. */
-  seenByOrganizer: Set<string>
   /** By event. */
   meetings: Map<string, Meeting>
   twin: Twin
@@ -123,7 +133,7 @@ export async function readEvents(): Promise<StoredEvent[]> {
 
 /** Remembers the organizer's choices for the events that the current step changed. */
 export function noteChoices(world: World, earlier: StoredEvent[]): void {
-  for (const person of world.people) if (person.unsubscribed || person.blocked) person.leftList = true
+  for (const person of world.people) if (person.unsubscribed || person.blocked) person.offListAt = world.time
   for (const { id, revision, place, helpers, status } of world.events) {
     const before = earlier.find((event) => event.id === id)
     if (before && before.status !== 'cancelled' && status === 'cancelled')

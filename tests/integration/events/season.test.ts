@@ -7,7 +7,7 @@ import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
 
 /** Together they have every kind of step, and the last has a twin. A change to the plan draws other seasons, and may need other seeds. */
-const seeds = [1, 5, 15, 31, 20]
+const seeds = [1, 194, 473, 687, 252]
 
 it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
   const url = await emptyDatabase(inject('database').template)
@@ -24,6 +24,7 @@ it('keeps seats, emails, calendars, boards, notes, secrets and counts right thro
   expect(reports.some(({ compared }) => compared > 0)).toBe(true)
   const played = reports.flatMap(({ history }) => history)
   const changes = ['event-changed', 'event-restored', 'invitation-changed']
-  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', ...changes])
+  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', 'notes-missed', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)
+  expect(played.join('\n')).toContain('gets “The topics so far')
 }, 600_000)

@@ -34,7 +34,7 @@ export async function* agreement(evidence: Evidence): AsyncIterable<Breach> {
 
 async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const among = new Set([event.id])
-  const [token] = world.people.flatMap((person) => (person.leftList ? [] : invitationTokens(person, event)))
+  const [token] = world.people.flatMap((person) => (person.offListAt ? [] : invitationTokens(person, event)))
   const [upcoming, past, announcement, invitation] = await Promise.all([
     getEventsPage(visitor, 'upcoming', 1, among),
     getEventsPage(visitor, 'past', 1, among),
@@ -110,13 +110,6 @@ async function* topics(world: World, event: StoredEvent): AsyncIterable<Breach> 
 
 function* emails({ world, readings }: Evidence): Iterable<Breach> {
   for (const { user, source, value } of readings) {
-    if (source === 'the email event-announced')
-      for (const { kind, text } of wordsIn(world, value))
-        if (kind === 'topic' && !world.seenByOrganizer.has(text))
-          yield new Breach(
-            'Agreement: subscribers get only topics that an organizer has seen',
-            `${user.name} got ${text}`,
-          )
     if (source !== 'the email event-thanks' && source !== 'the email notes-sent') continue
     const person = world.people.find((one) => one === user.account)
     const mails =

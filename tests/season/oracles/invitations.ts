@@ -1,0 +1,51 @@
+import { Breach } from '#tests/season/breach'
+import type { Evidence } from '#tests/season/check'
+import type { Mail } from '#tests/season/inbox'
+import { meetingOf } from '#tests/season/meetings'
+import { wordsIn } from '#tests/season/words'
+import { type Person, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
+
+/** Emails respect the answer to an invitation, and list only topics that an organizer has approved. */
+export function* invitations({ world, delivered }: Evidence): Iterable<Breach> {
+  for (const [person, mail] of delivered) {
+    yield* approvedTopics(world, mail)
+
+    for (const event of world.events.filter((one) => isAbout(mail, one))) {
+      if (meetingOf(world, event).declined.has(person.name) && !mayFollowDecline(person, mail, event))
+        yield new Breach('Invitations: no email after “Can’t make it”', tell(mail))
+      if (isTopicsMessage(mail)) yield* topicsMessage(person, mail, event)
+    }
+  }
+}
+
+const tell = ({ subject, kind, to }: Mail) => `“${subject}” (${kind}) to ${to}`
+const isAbout = ({ eventIds, invitedTo }: Mail, { id }: StoredEvent) => eventIds.includes(id) || invitedTo.includes(id)
+const isTopicsMessage = ({ subject }: Mail) => subject.startsWith('The topics so far')
+
+const aboutFormerRole = ['moderator-released', 'event-role-removed']
+
+function mayFollowDecline(person: Person, mail: Mail, event: StoredEvent): boolean {
+  if (mail.invitedTo.includes(event.id)) return false
+  if (mail.kind === 'notes-missed') return !person.unsubscribed
+  if (rsvpOf(event, person)) return true
+
+  return !mail.isBulk && (event.helpers.includes(person.id) || aboutFormerRole.includes(mail.kind))
+}
+
+function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterable<Breach> {
+  const earlier = person.inbox.slice(0, person.inbox.indexOf(mail)).filter((one) => isAbout(one, event))
+
+  if (earlier.some(isTopicsMessage)) yield new Breach('Invitations: the topics are sent once', tell(mail))
+  if (rsvpOf(event, person)) yield new Breach('Invitations: the topics go to no one with an RSVP', tell(mail))
+}
+
+function* approvedTopics(world: World, mail: Mail): Iterable<Breach> {
+  for (const { kind, text } of wordsIn(world, [mail.subject, mail.text])) {
+    if (kind !== 'topic') continue
+
+    const isPublished = [...world.meetings.values()].some(({ published }) => published.has(text))
+    const isAccepted = mail.eventIds.some((id) => meetingOf(world, { id }).accepted.has(text))
+    if (!isPublished && !isAccepted)
+      yield new Breach('Invitations: emails list only approved topics', `${text} in ${tell(mail)}`)
+  }
+}
