@@ -105,19 +105,11 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
           </>
         ) : null}
         {subscribed ? (
-          <p>
-            {next
-              ? tRich('We’ll email {address} about future events.', { address })
-              : tRich('We’ll email {address} when we announce one.', { address })}
-          </p>
+          <p>{tRich('We’ll email {email} invitations, and sometimes news.', { email: address })}</p>
         ) : (
           <form method="post" action={paths.api.feedback(token)} className="grid gap-5">
             <input type="hidden" name="action" value="subscribe" />
-            <p>
-              {next
-                ? tRich('Want an email to {address} about future events? Unsubscribe anytime.', { address })
-                : tRich('Want an email to {address} when we announce one? Unsubscribe anytime.', { address })}
-            </p>
+            <p>{tRich('Want invitations, and sometimes news, at {address}? Unsubscribe anytime.', { address })}</p>
             <SubmitButton wide variant="secondary">
               {t('Email me about new events')}
             </SubmitButton>

@@ -35,7 +35,7 @@ const mailKindLabels = perLanguage(
     'organizer-uninvited': t('Organizer’s invite canceled'),
     'invitation-due': t('Notice before an invitation'),
     'role-reminder': t('Reminder of a role'),
-    'event-thanks': t('Thank-you with the notes'),
+    'event-thanks': t('Thank-you'),
     'notes-request': t('Confirm a request for notes'),
     'notes-missed': t('Notes, after “Can’t make it”'),
     'notes-sent': t('Notes, on request'),

@@ -58,6 +58,7 @@ export const seatChoiceFields = {
 
 export const nameChoiceFields = {
   named: optionalBoolean.describe('Whether the event’s page may show the guest’s name.'),
+  wasNamed: optionalBoolean.describe('For forms: `named` started checked, so leaving it so is no new consent.'),
   alwaysNamed: optionalBoolean.describe(
     'Whether their other upcoming events may too, except under the Chatham House Rule.',
   ),

@@ -13,7 +13,7 @@ export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chath
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" JOIN "Event" e ON e."id" = r."eventId"
-   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND NOT r."unnamed" AND ${rememberedNameApplies}
+   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND NOT r."refusedName" AND ${rememberedNameApplies}
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
   UNION SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid AND "named")`
 
@@ -37,7 +37,7 @@ export async function setAgreedToBeNamed(
   where: { eventId: string; personId: string },
   named: boolean,
 ): Promise<void> {
-  await tx.rsvp.updateMany({ where, data: { named, unnamed: !named } })
+  await tx.rsvp.updateMany({ where, data: { named, refusedName: !named } })
   await tx.eventRole.updateMany({ where, data: { named } })
   await tx.eventModerator.updateMany({ where, data: { named } })
 }

@@ -1,6 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { Breach } from '#tests/season/breach'
 import { meetingOf } from '#tests/season/meetings'
 import { type UserScene, userStep, weighted } from '#tests/season/step'
@@ -18,7 +19,8 @@ async function rsvpWith(scene: UserScene, { named, remembers }: Choice) {
   if (!person || (chathamHouse && remembers)) return null
 
   const alwaysNamed = chathamHouse ? undefined : (remembers ?? person.remembersName === true)
-  const done = await rsvpAsMember(person, event.id, { named, alwaysNamed, ...fillInForm(scene) })
+  const wasNamed = (await getOwnNameChoice(person, event.id))?.named
+  const done = await rsvpAsMember(person, event.id, { named, wasNamed, alwaysNamed, ...fillInForm(scene) })
   if (!done.ok) return done
 
   const leftBothChecked = named && alwaysNamed && person.remembersName && !showsName.has(person.name)

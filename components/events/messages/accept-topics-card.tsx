@@ -9,10 +9,10 @@ import type { TopicsToAccept } from '#lib/events/invitations/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-type Props = { event: { id: string; slug: string }; topics: TopicsToAccept; action: FormAction }
+type Props = { event: { id: string; slug: string }; topics: TopicsToAccept; isMainAction: boolean; action: FormAction }
 
 /** Lists the topics that emails still leave out, and accepts them with one press. */
-export function AcceptTopicsCard({ event, topics, action }: Props): ReactNode {
+export function AcceptTopicsCard({ event, topics, isMainAction, action }: Props): ReactNode {
   return (
     <Card as="section" tone="act" className="mb-6 grid gap-4">
       <h2 className="text-lead">{t('Add these topics to the emails?')}</h2>
@@ -24,7 +24,7 @@ export function AcceptTopicsCard({ event, topics, action }: Props): ReactNode {
         ))}
       </ul>
       <SingleButtonForm action={action} fields={{ id: event.id, topics: topics.hashes }}>
-        <SubmitButton>{t('Add these topics')}</SubmitButton>
+        <SubmitButton variant={isMainAction ? 'primary' : 'secondary'}>{t('Add these topics')}</SubmitButton>
       </SingleButtonForm>
       <p className="text-fine text-muted">
         {tRich('This sends nothing. To leave a topic out, first hide it on <link>the board</link>.', {

@@ -38,10 +38,15 @@ export function EventStatistics({ event, past, invitees, topics, ratings }: Prop
 
   const figures: Figure[] = past
     ? [[t('had a seat'), going], [t('came'), came ?? mutedText(t('not counted'))], ratingStatisticOf(ratings)]
-    : [...seats, ...answerStatisticsOf(invitees), ...waitlist, [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics]]
+    : [
+        ...seats,
+        ...answerStatisticsOf(invitees),
+        ...waitlist,
+        [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
+      ]
   if (invitees) figures.unshift([t('invited'), invitees.invited])
   return (
-    <dl className="flex flex-wrap gap-x-5 gap-y-3 max-sm:justify-between sm:gap-x-10">
+    <dl className="flex flex-wrap gap-x-6 gap-y-3 sm:gap-x-8">
       {figures.map(([label, value]) => (
         <div key={label} className="flex flex-col-reverse">
           <dt className="fact text-muted">{label}</dt>

@@ -4,7 +4,6 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -15,6 +14,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { InvitationAnswerForms } from './invitation-answer-forms.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
+import { ShareEventPrompt } from './share-event-prompt.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({
@@ -72,7 +72,7 @@ export function InvitationCard({
         <>
           <InvitedRsvpStatus state={state} />
           {state === 'going' && !join && !needsOwnLink ? <BoardLink slug={event.slug} board={board} wide /> : null}
-          {state === 'going' ? <SharePrompt path={paths.event(event.slug)} title={event.title} /> : null}
+          <ShareEventPrompt event={event} state={state} />
           {futureEvents}
           {join?.kind === 'email-link' ? null : (
             <form method="post" action={paths.api.rsvpLink(event.slug)}>

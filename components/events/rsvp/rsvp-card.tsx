@@ -8,7 +8,6 @@ import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -29,6 +28,7 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
+import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
@@ -165,9 +165,7 @@ function RsvpCardBody({
           <NotYouButton slug={event.slug} />
         </div>
         <InvitedRsvpStatus state={remembered.state} />
-        {remembered.state === 'going' && !event.rsvpsClosed ? (
-          <SharePrompt path={paths.event(event.slug)} title={event.title} />
-        ) : null}
+        <ShareEventPrompt event={event} state={remembered.state} />
       </div>
     )
   // Visitors get the form. So does a member whose RSVP for another person was rejected, so that they can correct it. An
@@ -231,9 +229,7 @@ function MemberRsvp({
             {t('View or change my RSVP')}
           </ButtonLink>
         ) : null}
-        {mine.state === 'going' && !event.rsvpsClosed ? (
-          <SharePrompt path={paths.event(event.slug)} title={event.title} />
-        ) : null}
+        <ShareEventPrompt event={event} state={mine.state} />
         {event.series?.regular ? (
           <p className="text-fine text-muted">
             {t('You’re counted in for every event of this series.')}{' '}

@@ -7,7 +7,6 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
-import { SharePrompt } from '#components/ui/share-prompt.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -30,6 +29,7 @@ import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
+import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
 
@@ -164,9 +164,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       )}
       {props.futureEvents}
       {ticket ? <CheckInQrCode {...ticket} /> : null}
-      {link.state === 'going' && !event.rsvpsClosed ? (
-        <SharePrompt path={paths.event(event.slug)} title={event.title} />
-      ) : null}
+      <ShareEventPrompt event={event} state={link.state} />
       <ChangeMyRsvp {...props} />
       {asksStillComing || mayDeclineOffer ? null : cancelForm}
     </>
@@ -252,7 +250,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const currentPlusOnes = mine?.plusOnes ?? 0
   // Allow the plus-ones that the guest already has, even if the organizer has lowered the limit.
   const most = Math.max(plusOnes, currentPlusOnes)
-  if (most === 0 && questions.length === 0 && !link.mayActForGuest) return null
+  if (most === 0 && questions.length === 0 && !link.nameChoice) return null
 
   return (
     <RsvpActionForm token={token} action="save">

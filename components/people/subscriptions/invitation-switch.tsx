@@ -14,8 +14,8 @@ export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boo
     >
       <p>
         {subscribed
-          ? t('On. We email you when we announce a new event.')
-          : t('Off. Want an email when we announce a new event?')}
+          ? t('On. We email you invitations, and sometimes news.')
+          : t('Off. Want invitations by email, and sometimes news?')}
       </p>
       <SubmitButton variant="secondary">{subscribed ? t('Turn off') : t('Invite me to future events')}</SubmitButton>
     </SingleButtonForm>

@@ -20,7 +20,7 @@ export function UnsubscribeCard({ token, link, failure }: UnsubscribeCardProps):
       {link.state === 'subscribed' ? (
         <SubscriptionActionForm token={token} action="unsubscribe" label={t('Unsubscribe')}>
           <p>
-            {tRich('We email {email} when we announce an event. Want us to stop?', {
+            {tRich('We email {email} invitations and news. Want us to stop?', {
               email: <strong className="wrap-anywhere">{link.email}</strong>,
             })}
           </p>

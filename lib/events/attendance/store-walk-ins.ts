@@ -45,9 +45,9 @@ export async function seatAtCheckIn(tx: Tx, { eventId, personId }: Key): Promise
 
 /** Deletes a walk-in. `personId` is the person's id, or the id of the `WalkIn` row if they gave no email address. */
 export async function removeWalkIn(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
-  const unnamed = await tx.walkIn.deleteMany({ where: { id: personId, eventId } })
+  const refusedName = await tx.walkIn.deleteMany({ where: { id: personId, eventId } })
   const known = await tx.rsvp.deleteMany({ where: { eventId, personId, status: 'going', seatedFrom: 'none' } })
-  return unnamed.count + known.count > 0
+  return refusedName.count + known.count > 0
 }
 
 /** Takes back a seat that check-in granted, and restores the RSVP's earlier state. Returns false if there was none. */

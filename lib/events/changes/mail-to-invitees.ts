@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { rsvpButton } from '#lib/events/invitations/mail'
+import { declineLine, rsvpButton } from '#lib/events/invitations/mail'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -30,17 +30,28 @@ const openings = perLanguage(
 )
 
 /** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
-type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
+type InviteeParts = {
+  button: { link: MailLink }
+  decline: MailBlock[]
+  last: MailBlock[]
+  why: string
+  headers?: Record<string, string>
+}
 
 /** The RSVP button and footer of an email to an invited person. Null if they weren't invited, or have answered. */
 export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
   const [invitee] = await listInviteesWithoutRsvp(db(), event.id, to)
   if (!invitee || invitee.hasDeclined) return null
   if (invitee.askedFrom !== null)
-    return { button: reviewRsvpRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
+    return {
+      button: reviewRsvpRequestButton(event, invitee),
+      decline: [],
+      last: [],
+      why: importedListFooter(invitee.askedFrom),
+    }
 
   const { why, block, headers } = await readInviteeFooter(db(), invitee)
-  return { button: rsvpButton(event, invitee), last: [block], why, headers }
+  return { button: rsvpButton(event, invitee), decline: [declineLine(event, invitee)], last: [block], why, headers }
 }
 
 /** Tells an invitee about a change, unless they have since answered or unsubscribed, or the email is out of date. */
@@ -62,7 +73,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
         { news: [first, ...(changes?.details ?? [])] },
         ...(event.cancelReason ? [{ text: event.cancelReason }] : []),
         await eventCard(event, site, false),
-        news === 'cancelled' ? upcomingEventsButton() : invitee.button,
+        ...(news === 'cancelled' ? [upcomingEventsButton()] : [invitee.button, ...invitee.decline]),
         ...invitee.last,
       ],
       invitee.why,

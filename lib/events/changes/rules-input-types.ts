@@ -13,7 +13,7 @@ export type RoleHolder = { email: string; role: EventRole }
  * Someone who was invited and has no RSVP. `id` is their subscription's, or else their own. For an imported guest, it is the
  * RSVP request's, and `askedFrom` names the source of the imported list.
  */
-export type Invitee = {
+export type InviteeWithoutRsvp = {
   id: string
   email: string
   name: string | null
@@ -40,7 +40,7 @@ export type ChangeContext = {
   hasAttendance: boolean
   /** People with a role, except the organizer who makes the change. */
   roleHolders: readonly RoleHolder[]
-  invited: readonly Invitee[]
+  invited: readonly InviteeWithoutRsvp[]
   /** The kinds of records that depend on the event. Loaded only if the change is a removal; otherwise empty. */
   dependencies: readonly Dependency[]
   /** Scheduled messages whose sending has not started. */

@@ -19,7 +19,7 @@ import {
   isDeletion,
   type Removal,
 } from './rules-delete-or-unpublish.ts'
-import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-input-types.ts'
+import type { ChangeContext, EventVersion, Guest, InviteeWithoutRsvp, RoleHolder } from './rules-input-types.ts'
 import { isPostponed } from './rules-reschedule-and-cancel.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
@@ -53,7 +53,7 @@ export type Consequences = {
   changes: EventChange[]
   notices: Notice[]
   /** People whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`. */
-  invited: readonly Invitee[]
+  invited: readonly InviteeWithoutRsvp[]
   seats: SeatChanges
   /** Whether the event is postponed after people arrived, which resets its attendance. */
   clearsAttendance: boolean

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { inviteesSql } from '#lib/events/invitations/store-invitees'
-import type { Dependency, Invitee } from './rules-input-types.ts'
+import type { Dependency, InviteeWithoutRsvp } from './rules-input-types.ts'
 
 /**
  * SQL for imported guests who were asked by email (`m`) to confirm their RSVP, and haven't. They count as invited, but have
@@ -46,7 +46,7 @@ export async function readDependentRecordKinds(
  * The people who were invited to an event and have no RSVP, except unsubscribed and blocked ones. An `Invitation` takes
  * precedence over an imported guest's request. `only` limits the result to one email address.
  */
-export async function listInviteesWithoutRsvp(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
+export async function listInviteesWithoutRsvp(tx: Tx, eventId: string, only?: string): Promise<InviteeWithoutRsvp[]> {
   const event = Prisma.sql`${eventId}::uuid`
   return tx.$queryRaw`
     SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom", i."isSubscriber", i."hasDeclined"

@@ -149,7 +149,7 @@ async function queueAnnouncementMailBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false
-    const next = await store.markNextRecipientsInvited(tx, eventId, announcement.reached, mailBatchSize)
+    const next = await store.markNextRecipientsAnnounced(tx, eventId, announcement.reached, mailBatchSize)
     const mails = next.map(({ id: subscriptionId, email: to }) => ({
       kind: 'event-announced' as const,
       to,

@@ -11,7 +11,7 @@ import {
   subscriberFooter,
   type TopicTeaser,
 } from '#lib/events/mail-parts/mail'
-import { checkRsvpDeadline, rsvpLinkExpiry } from '#lib/events/rules'
+import { rsvpLinkExpiry } from '#lib/events/rules'
 import { withRowsOf } from '#lib/events/rules-with'
 import * as store from '#lib/events/store'
 import { findRsvp } from '#lib/events/store'
@@ -23,7 +23,7 @@ import { paths } from '#lib/paths'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { checkMayAnnounceEvent } from './rules.ts'
+import { checkMayAnnounceEvent, takesNewRsvps } from './rules.ts'
 import { shouldReceiveAnnouncement } from './store.ts'
 import { hasDeclined, type Recipient, recordInvitation } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
@@ -47,7 +47,7 @@ export function declineLine(event: Event, recipient: Recipient | null): MailBloc
  * if they have answered or unsubscribed, or RSVPs are closed.
  */
 export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
-  if (!checkRsvpDeadline(event, new Date()).ok || (await hasUnsubscribed(tx, guest.email))) return null
+  if (!takesNewRsvps(event, new Date()) || (await hasUnsubscribed(tx, guest.email))) return null
   if ((await findRsvp(tx, event.id, guest.id)) || (await hasDeclined(tx, event.id, guest.email))) return null
 
   await recordInvitation(tx, event.id, guest)

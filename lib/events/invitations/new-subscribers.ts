@@ -5,7 +5,7 @@ import type { EventPageView } from '#lib/events/view'
 import { enqueueMail } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { invitationToken } from './mail.ts'
-import { findNextOpenEventId, lockAnnouncement, markSubscriberInvited } from './store.ts'
+import { findNextOpenEventId, lockAnnouncement, markSubscriberAnnounced } from './store.ts'
 
 /**
  * The job `invite-subscriber`: sends a new subscriber the invitation that they have missed. Someone who subscribes with a
@@ -17,7 +17,7 @@ export async function inviteNewSubscriber(subscriptionId: string): Promise<void>
     if (!eventId || (await hasUpcomingRsvp(tx, subscriptionId))) return
     if (!(await lockAnnouncement(tx, eventId))) return
 
-    const recipient = await markSubscriberInvited(tx, eventId, subscriptionId)
+    const recipient = await markSubscriberAnnounced(tx, eventId, subscriptionId)
     if (recipient)
       await enqueueMail(tx, { kind: 'event-announced', to: recipient.email, payload: { eventId, subscriptionId } })
   })
@@ -32,8 +32,8 @@ async function hasUpcomingRsvp(tx: Tx, subscriptionId: string): Promise<boolean>
   return rows.length > 0
 }
 
-/** The email that confirms a subscription doesn't warn against forwarding, so its page saves a seat only this long. */
-const personalLinkMs = 15 * 60_000
+/** The email that confirms a subscription doesn't warn against forwarding, so its page has a personal link only while it is new. */
+const personalLinkMs = 30 * 60_000
 
 /**
  * The event to offer someone who has confirmed their subscription, and where they save a seat.
@@ -48,8 +48,8 @@ export async function getNextEventForSubscriber(
   const event = eventId && (await readEventById(eventId))
   if (!subscription || !event) return null
 
-  const hasJustConfirmed = Date.now() - subscription.confirmedAt.getTime() < personalLinkMs
-  if (!hasJustConfirmed) return { event, seatPath: `${paths.event(event.slug)}#rsvp` }
+  const hasJustAsked = Date.now() - subscription.askedAt.getTime() < personalLinkMs
+  if (!hasJustAsked) return { event, seatPath: `${paths.event(event.slug)}#rsvp` }
 
   const token = invitationToken({ id: event.id, endsAt: new Date(event.endsAt) }, subscription)
   return { event, seatPath: paths.invitation(token) }

@@ -1,4 +1,4 @@
-import { checkRsvpDeadline } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -24,4 +24,9 @@ export function checkInvitationLeadTime(
   return checkRsvpDeadline(event, at).ok
     ? ok(null)
     : wrongField('inviteDays', t('RSVPs are closed by then. Enter more days.'))
+}
+
+/** Whether an email can still offer a seat, or a place on the waitlist. */
+export function takesNewRsvps(event: EventState & { startsAt: Date; rsvpHours: number | null }, now: Date): boolean {
+  return checkEventAcceptsRsvps(event, now).ok && checkRsvpDeadline(event, now).ok
 }

@@ -16,7 +16,7 @@ export const inviteDays = clearable(
   'How many days before an event subscribers are invited. Blank or null turns that off. If omitted, the saved value stays.',
 )
 
-const topicHashes = z.string().regex(/^[\da-f.]{0,200}$/, { error: tLater('Reload the preview, and try again.') })
+const topicHashes = z.string().regex(/^[\da-f.]{0,2000}$/, { error: tLater('Reload the preview, and try again.') })
 
 /** An event's id, with the topics that an organizer was shown. */
 export const shownTopicsBody = z.object({ id, topics: topicHashes })
@@ -35,6 +35,7 @@ export const invitationBody = z.object({
   ...answers,
   // Without `alwaysNamed`: an invitation may have been forwarded, so it decides nothing about other events.
   named: nameChoiceFields.named,
+  wasNamed: nameChoiceFields.wasNamed,
   timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
 })
 export type InvitationInput = z.output<typeof invitationBody>

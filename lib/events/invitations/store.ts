@@ -13,17 +13,17 @@ const recipientsOf = (eventId: string) => Prisma.sql`
     SELECT 1 FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
      WHERE p."email" = s."email" AND r."eventId" = ${eventId}::uuid)`
 
-const uninvitedRecipientsOf = (eventId: string) => Prisma.sql`${recipientsOf(eventId)} AND i."announced" IS NOT TRUE`
+const unannouncedRecipientsOf = (eventId: string) => Prisma.sql`${recipientsOf(eventId)} AND i."announced" IS NOT TRUE`
 
 export async function countAnnouncementRecipients(tx: Tx, eventId: string): Promise<number> {
   const rows = await tx.$queryRaw<
     { count: number }[]
-  >`SELECT count(*)::int AS count FROM ${uninvitedRecipientsOf(eventId)}`
+  >`SELECT count(*)::int AS count FROM ${unannouncedRecipientsOf(eventId)}`
   return rows[0]?.count ?? 0
 }
 
-/** Marks the recipients after a given subscription as invited, and returns them in id order. */
-export async function markNextRecipientsInvited(
+/** Records that the recipients after a given subscription get the announcement, and returns them in id order. */
+export async function markNextRecipientsAnnounced(
   tx: Tx,
   eventId: string,
   after: string | null,
@@ -33,8 +33,11 @@ export async function markNextRecipientsInvited(
   return markAnnounced(tx, eventId, Prisma.sql`${rest} ORDER BY s."id" LIMIT ${limit}`)
 }
 
-/** Marks one subscriber as invited. Null if they have answered, or some email has invited them already. */
-export async function markSubscriberInvited(tx: Tx, eventId: string, id: string): Promise<Recipient | null> {
+/**
+ * The same for a new subscriber. Null if they have answered, or have any invitation: people often subscribe from a thank-you,
+ * which has just invited them.
+ */
+export async function markSubscriberAnnounced(tx: Tx, eventId: string, id: string): Promise<Recipient | null> {
   const [recipient] = await markAnnounced(tx, eventId, Prisma.sql`AND s."id" = ${id}::uuid AND i."email" IS NULL`)
   if (!recipient) return null
 
@@ -44,10 +47,12 @@ export async function markSubscriberInvited(tx: Tx, eventId: string, id: string)
 
 function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Recipient[]> {
   return tx.$queryRaw`
-    WITH batch AS (SELECT s."id", s."email" FROM ${uninvitedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
+    WITH batch AS (SELECT s."id", s."email" FROM ${unannouncedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
       marked AS (
         INSERT INTO "Invitation" ("eventId", "email", "announced") SELECT ${eventId}::uuid, "email", true FROM batch
-        ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true)
+        ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true),
+      -- For release 0.5.0: see the column in the schema.
+      copied AS (UPDATE "Subscription" SET "invitedTo" = "invitedTo" || ${eventId}::uuid WHERE "id" IN (SELECT "id" FROM batch))
     SELECT * FROM batch ORDER BY "id"`
 }
 

@@ -8,6 +8,9 @@ import { t } from '#lib/translation/t'
 
 const maxTopics = 5
 
+/** Keeps the hashes within the limit of `topicHashes` in schema.ts. */
+const maxAccepted = 50
+
 type EventWithTopics = { id: string; inviteTopics: string }
 
 export type MailTopics = {
@@ -20,7 +23,7 @@ export type MailTopics = {
     blocks: MailBlock[]
     /** Those of its titles that aren't approved yet. */
     newTitles: string[]
-    /** Saving this as `Event.inviteTopics` accepts its titles. */
+    /** Saving this as `Event.inviteTopics` accepts its titles, and keeps those that were accepted before. */
     hashes: string
   }
 }
@@ -29,8 +32,11 @@ const hashOf = (title: string) => createHash('sha256').update(title).digest('hex
 
 export async function readMailTopics(event: EventWithTopics, teaser: TopicTeaser): Promise<MailTopics> {
   const { topics, lastTime } = await teaser(event)
-  const isApproved = ({ title, isInNotes }: TeaserTopic) => isInNotes || event.inviteTopics.includes(hashOf(title))
+  const isAccepted = ({ title }: TeaserTopic) => event.inviteTopics.includes(hashOf(title))
+  const isApproved = (topic: TeaserTopic) => topic.isInNotes || isAccepted(topic)
+
   const first = topics.slice(0, maxTopics)
+  const toKeep = [...first, ...topics.slice(maxTopics).filter(isAccepted)].slice(0, maxAccepted)
 
   return {
     blocks: topicBlocksOf(topics.filter(isApproved).slice(0, maxTopics)),
@@ -38,7 +44,7 @@ export async function readMailTopics(event: EventWithTopics, teaser: TopicTeaser
     preview: {
       blocks: topicBlocksOf(first),
       newTitles: first.filter((topic) => !isApproved(topic)).map(({ title }) => title),
-      hashes: first.map(({ title }) => hashOf(title)).join('.'),
+      hashes: toKeep.map(({ title }) => hashOf(title)).join('.'),
     },
   }
 }

@@ -5,8 +5,9 @@ import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { declineLine, rsvpButton } from '#lib/events/invitations/mail'
+import { takesNewRsvps } from '#lib/events/invitations/rules'
 import { shouldReceiveAnnouncement } from '#lib/events/invitations/store'
-import { findInvitee, type Recipient, recordInvitation } from '#lib/events/invitations/store-invitees'
+import { findInvitee, type Invitee, type Recipient, recordInvitation } from '#lib/events/invitations/store-invitees'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import {
   eventCard,
@@ -20,7 +21,6 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts/mail'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
-import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
@@ -41,15 +41,17 @@ type RecipientParts = {
   /** The event as this guest attends it, and their personal link to join. */
   attended?: Event
   joinUrl?: string | null
-  /** Set if they can be offered a seat. Null stands for such a person in a preview. */
-  invitee?: Recipient | null | undefined
+  /** Set if they can be offered a seat. */
+  invitee?: Recipient
+  /** Whether a preview shows what such a person gets. */
+  previewsInvitee?: true
 }
 
 type MessagePayload = MailPayloads['guest-message']
 
 /**
  * Loads the recipient-specific parts of a message. Null if the recipient has since canceled, said that they can't make it,
- * unsubscribed or been blocked. Also null if the event was canceled after this email was queued, since guests get another email about that.
+ * unsubscribed or been blocked.
  */
 async function readPersonalizedMailParts(
   { rsvpId, subscriptionId, tagged, unanswered, test, published }: MessagePayload,
@@ -57,53 +59,66 @@ async function readPersonalizedMailParts(
   event: Event | null,
 ): Promise<RecipientParts | null> {
   if (test) return { why: organizerFooter(), blocks: [] }
-  if (rsvpId) {
-    const rsvp = await loadRsvpForMail(rsvpId, to)
-    if (!rsvp || rsvp.status === 'cancelled') return null
-    const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
-    if (rsvp.event.status === 'cancelled') return published ? null : recipient
-    const link = { label: t('Change or cancel your RSVP'), url: manageRsvpUrl(rsvp) }
-    const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? personalMeetingUrlOf(rsvp) : null
-    return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: t('Can’t make it?'), links: [link] }] }
-  }
 
-  const invited = event && (await findInvitee(db(), event.id, to))
-  if (invited?.answer === 'declined') return null
-  const invitee = invited?.answer === 'unanswered' ? invited : undefined
+  // Guests and invited people get another email if the event was canceled after this one was queued.
+  if ((rsvpId || unanswered) && published && event?.status === 'cancelled') return null
+  if (rsvpId) return readGuestParts(rsvpId, to)
 
-  if (unanswered) {
-    if (!invitee || (published && event?.status === 'cancelled')) return null
-    const { why, block, headers } = await readInviteeFooter(db(), invitee)
-    return { why, blocks: [block], headers, invitee }
-  }
+  const invitee = event && (await findInvitee(db(), event.id, to))
+  if (invitee?.answer === 'declined') return null
+  if (invitee?.answer === 'unanswered') return readInviteeParts(invitee)
+  if (unanswered) return null
 
-  if (subscriptionId) {
-    if (!(await isStillSubscribed(subscriptionId, to))) return null
-    const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
-    const subscriber = { id: subscriptionId, email: to }
-    const lacksRsvp = event && (await shouldReceiveAnnouncement(event.id, subscriber))
-    return { why, blocks: [block], headers, ...(lacksRsvp && { invitee: subscriber }) }
-  }
+  return subscriptionId ? readSubscriberParts({ id: subscriptionId, email: to }, event) : readMemberParts(to, tagged)
+}
 
-  const guest = await findPersonByEmail(db(), to)
-  if (!guest || guest.removedAt || (await hasUnsubscribed(db(), to))) return null
-  const { block, headers } = subscriberFooter(makeUnsubscribeToken(guest.id))
-  const why = tagged
+async function readGuestParts(rsvpId: string, to: string): Promise<RecipientParts | null> {
+  const rsvp = await loadRsvpForMail(rsvpId, to)
+  if (!rsvp || rsvp.status === 'cancelled') return null
+
+  const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
+  if (rsvp.event.status === 'cancelled') return recipient
+
+  const link = { label: t('Change or cancel your RSVP'), url: manageRsvpUrl(rsvp) }
+  const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? personalMeetingUrlOf(rsvp) : null
+  return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: t('Can’t make it?'), links: [link] }] }
+}
+
+async function readInviteeParts(invitee: Invitee): Promise<RecipientParts> {
+  const { why, block, headers } = await readInviteeFooter(db(), invitee)
+  const zone = (await findPersonByEmail(db(), invitee.email))?.timeZone ?? null
+
+  return { why, blocks: [block], zone, headers, invitee }
+}
+
+async function readSubscriberParts(subscriber: Recipient, event: Event | null): Promise<RecipientParts | null> {
+  if (!(await isStillSubscribed(subscriber.id, subscriber.email))) return null
+
+  const { why, block, headers } = await readInviteeFooter(db(), { id: subscriber.id, isSubscriber: true })
+  const lacksRsvp = event && (await shouldReceiveAnnouncement(event.id, subscriber))
+  return { why, blocks: [block], headers, ...(lacksRsvp && { invitee: subscriber }) }
+}
+
+/** For someone who has a tag, or came last time. */
+async function readMemberParts(to: string, isTagged = false): Promise<RecipientParts | null> {
+  const person = await findPersonByEmail(db(), to)
+  if (!person || person.removedAt || (await hasUnsubscribed(db(), to))) return null
+
+  const { block, headers } = subscriberFooter(makeUnsubscribeToken(person.id))
+  const why = isTagged
     ? t('You got this email because you’re part of our community.')
     : t('You got this email because you came to our last event.')
-  return { why, blocks: [block], zone: guest.timeZone, headers, invitee }
+  return { why, blocks: [block], zone: person.timeZone, headers }
 }
 
 type Message = Pick<GuestMessage, 'subject' | 'audience'> & { tree: Root | GuestMessage['tree'] }
 
-const takesRsvps = (event: Event): boolean =>
-  checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
-
 /** The email's button: the RSVP button for someone who can be offered a seat, otherwise one to the event or their seat. */
-async function messageButtonsFor(event: Event, { invitee, to }: RecipientParts): Promise<MailBlock[]> {
-  if (invitee === undefined || !takesRsvps(event)) return [await readEventButton(event, to, t('Event details'))]
+async function messageButtonsFor(event: Event, { invitee, previewsInvitee, to }: RecipientParts): Promise<MailBlock[]> {
+  const offersSeat = (invitee || previewsInvitee) && takesNewRsvps(event, new Date())
+  if (!offersSeat) return [await readEventButton(event, to, t('Event details'))]
 
-  return [rsvpButton(event, invitee), declineLine(event, invitee)]
+  return [rsvpButton(event, invitee ?? null), declineLine(event, invitee ?? null)]
 }
 
 async function messageMail(
@@ -113,7 +128,7 @@ async function messageMail(
   teaser: TopicTeaser,
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
-  const listsTopics = event && message.audience.includes('unanswered') && takesRsvps(event)
+  const listsTopics = event && message.audience.includes('unanswered') && takesNewRsvps(event, new Date())
 
   const mail = renderMail(
     message.subject,
@@ -137,8 +152,8 @@ async function messageMail(
 /** A message as its author sees it, without personal links. */
 export function previewMessageMail(message: Message, event: Event | null, teaser: TopicTeaser): Promise<RenderedMail> {
   const { why, block } = subscriberFooter('preview')
-  const recipient = message.audience.includes('unanswered')
-    ? { why, blocks: [block], invitee: null }
+  const recipient: RecipientParts = message.audience.includes('unanswered')
+    ? { why, blocks: [block], previewsInvitee: true }
     : { why: event ? rsvpFooterReason() : why, blocks: [] }
 
   return messageMail(message, event, recipient, teaser)
@@ -155,7 +170,8 @@ export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-me
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
     if (!recipient || hidden || late) return null
 
-    if (event && recipient.invitee && takesRsvps(event)) await recordInvitation(db(), event.id, recipient.invitee)
+    if (event && recipient.invitee && takesNewRsvps(event, new Date()))
+      await recordInvitation(db(), event.id, recipient.invitee)
     return messageMail(message, event, { ...recipient, to }, teaser)
   },
 })

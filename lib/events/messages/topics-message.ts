@@ -2,9 +2,12 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { announceEvent } from '#lib/events/invitations/commands'
+import { takesNewRsvps } from '#lib/events/invitations/rules'
 import { readMailTopics } from '#lib/events/invitations/topics'
+import { readEventById } from '#lib/events/lists/store'
 import { eventMailSubjectOf, type TopicTeaser } from '#lib/events/mail-parts/mail'
-import { checkRsvpDeadline, noSuchEvent } from '#lib/events/rules'
+import { noSuchEvent } from '#lib/events/rules'
+import { isFull } from '#lib/events/seats-and-waitlist/view'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
@@ -23,10 +26,10 @@ export const topicsMessageLeadMs = 3 * 86_400_000
 const audience = ['unanswered']
 
 /** `topics` has the hashes of the topics that the message would list. */
-type Offer = { recipients: number; topics: string }
+type TopicsMessageOffer = { event: Event; recipients: number; topics: string }
 
 /** Refuses with the reason why the message isn't offered now. */
-export async function offerTopicsMessage(event: Event, teaser: TopicTeaser): Promise<Result<Offer>> {
+export async function readTopicsMessageOffer(event: Event, teaser: TopicTeaser): Promise<Result<TopicsMessageOffer>> {
   const notOffered = (reason: string) => fail('conflict', 'not-offered', reason)
 
   const earlier = await db().guestMessage.count({
@@ -36,19 +39,22 @@ export async function offerTopicsMessage(event: Event, teaser: TopicTeaser): Pro
   if (!isTimeToOffer(event, new Date()))
     return notOffered(t('You can send the topics in the last three days before the event, while RSVPs are open.'))
 
+  const seats = await readEventById(event.id)
+  if (seats && isFull(seats)) return notOffered(t('This event is full.'))
+
   const recipients = await countMessageRecipients(db(), event.id, audience)
   if (recipients === 0) return notOffered(t('No invitation is waiting for an answer.'))
 
   const { preview } = await readMailTopics(event, teaser)
   if (preview.blocks.length === 0) return notOffered(t('There are no topics to send yet.'))
 
-  return ok({ recipients, topics: preview.hashes })
+  return ok({ event, recipients, topics: preview.hashes })
 }
 
 function isTimeToOffer(event: Event, now: Date): boolean {
   const msLeft = event.startsAt.getTime() - now.getTime()
 
-  return event.status === 'published' && msLeft > 0 && msLeft <= topicsMessageLeadMs && checkRsvpDeadline(event, now).ok
+  return msLeft > 0 && msLeft <= topicsMessageLeadMs && takesNewRsvps(event, now)
 }
 
 function messageTextOf(event: Event): { subject: string; markdown: string } {
@@ -58,11 +64,15 @@ function messageTextOf(event: Event): { subject: string; markdown: string } {
   }
 }
 
-async function findEventForOrganizer(actor: Actor, id: string): Promise<Result<Event>> {
+export async function getTopicsMessageOffer(
+  actor: Actor,
+  id: string,
+  teaser: TopicTeaser,
+): Promise<Result<TopicsMessageOffer>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can email guests.'))
 
   const event = isId(id) ? await findEvent(id) : null
-  return event ? ok(event) : noSuchEvent()
+  return event ? readTopicsMessageOffer(event, teaser) : noSuchEvent()
 }
 
 /** The offer, with a preview of its email. For organizers. */
@@ -70,17 +80,15 @@ export async function getTopicsMessage(
   actor: Actor,
   id: string,
   teaser: TopicTeaser,
-): Promise<Result<Offer & { mail: RenderedMail }>> {
-  const event = await findEventForOrganizer(actor, id)
-  if (!event.ok) return event
-  const offer = await offerTopicsMessage(event.value, teaser)
+): Promise<Result<TopicsMessageOffer & { mail: RenderedMail }>> {
+  const offer = await getTopicsMessageOffer(actor, id, teaser)
   if (!offer.ok) return offer
 
-  const { subject, markdown } = messageTextOf(event.value)
+  const { subject, markdown } = messageTextOf(offer.value.event)
   const text = renderMarkdown(markdown)
   if (!text.ok) return text
 
-  const withTopics = { ...event.value, inviteTopics: offer.value.topics }
+  const withTopics = { ...offer.value.event, inviteTopics: offer.value.topics }
   const mail = await previewMessageMail({ subject, tree: text.value.tree, audience }, withTopics, teaser)
   return ok({ ...offer.value, mail })
 }
@@ -91,9 +99,7 @@ export async function sendTopicsMessage(
   { id, topics }: { id: string; topics: string },
   teaser: TopicTeaser,
 ): Promise<Result<{ messageId: string }>> {
-  const event = await findEventForOrganizer(actor, id)
-  if (!event.ok) return event
-  const offer = await offerTopicsMessage(event.value, teaser)
+  const offer = await getTopicsMessageOffer(actor, id, teaser)
   if (!offer.ok) return offer
 
   const { blocks } = await readMailTopics({ id, inviteTopics: topics }, teaser)
@@ -104,7 +110,7 @@ export async function sendTopicsMessage(
   if (!accepted.ok) return accepted
 
   // The message gets its event's id, so that two presses at the same time send it once.
-  const message = { id, eventId: id, revision: 0, ...messageTextOf(event.value) }
+  const message = { id, eventId: id, revision: 0, ...messageTextOf(offer.value.event) }
   const groups = { going: false, waitlist: false, last: false, subscribers: false, unanswered: true }
   const sent = await saveOrSendMessage(actor, { ...message, ...groups, intent: 'send' })
   return sent.ok ? ok({ messageId: id }) : sent

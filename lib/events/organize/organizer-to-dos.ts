@@ -5,7 +5,7 @@ import { prepared } from '#lib/db/prepared-statements'
 import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import type { TopicTeaser } from '#lib/events/mail-parts/mail'
-import { offerTopicsMessage, topicsMessageLeadMs } from '#lib/events/messages/topics-message'
+import { readTopicsMessageOffer, topicsMessageLeadMs } from '#lib/events/messages/topics-message'
 import { reminderTime } from '#lib/events/rules-reminders'
 import { awaitsApprovalSql } from '#lib/events/store-guest-state-sql'
 
@@ -79,7 +79,7 @@ export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<
 async function findTopicToDo(event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
   const about = { eventId: event.id, title: event.title }
 
-  const offer = await offerTopicsMessage(event, teaser)
+  const offer = await readTopicsMessageOffer(event, teaser)
   if (offer.ok) return { ...about, kind: 'send-topics', count: offer.value.recipients }
 
   const isReminderAhead = new Date() < reminderTime('day', event.startsAt) && !event.mutedReminders.includes('day')

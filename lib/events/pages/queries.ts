@@ -175,7 +175,7 @@ export type RsvpLinkView = {
   first: boolean
   /** Whether this visitor may change the name and propose a topic. People with an account have to sign in for that. */
   mayActForGuest: boolean
-  /** Null unless `mayActForGuest`. */
+  /** Null if the link can neither show nor hide the name. */
   nameChoice: NameChoice | null
   /** Whether to ask "Still coming?". */
   asksStillComing: boolean
@@ -214,9 +214,16 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     place: event.mine?.place ?? null,
     first,
     mayActForGuest,
-    nameChoice: mayActForGuest ? await readNameChoice(db(), event.id, person?.id ?? null) : null,
+    nameChoice: nameChoiceOfLink(await readNameChoice(db(), event.id, person?.id ?? null), mayActForGuest),
     asksStillComing: await asksIfStillComing(rsvp, row),
   })
+}
+
+/** Showing a name may need a sign-in. Hiding it never does. */
+function nameChoiceOfLink(choice: NameChoice, mayActForGuest: boolean): NameChoice | null {
+  if (mayActForGuest) return choice
+
+  return choice.named ? { named: true, alwaysNamed: null } : null
 }
 
 /** Finds the request or RSVP that a token names, unless the token is wrong or has expired. */

@@ -135,7 +135,7 @@ function reviewInvitationBlocks(eventId: string, newTitles: string[]): MailBlock
     return [{ link: { label: t('Review or hold'), url } }, { small: t('All good? You don’t need to do anything.') }]
 
   return [
-    { heading: t('Add these topics to the emails?'), notes: newTitles },
+    { heading: t('New topics that you can add to it'), notes: newTitles },
     { link: { label: t('Review the topics'), url } },
     { small: t('If you do nothing, the invitation goes out without them. You can also hold it there.') },
   ]

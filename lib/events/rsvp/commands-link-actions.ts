@@ -48,9 +48,7 @@ async function runNonConfirmLinkAction(
 ): Promise<Result<RsvpActionResult>> {
   if (input.action === 'change') return saveNameAndTopicByLink(actor, token, input, visit)
   if (input.action === 'save')
-    return saveNameAndTopicByLink(actor, token, { named: input.named, alwaysNamed: input.alwaysNamed }, visit, (tx) =>
-      saveAnswersAndPlusOnes(tx, token, input),
-    )
+    return saveNameAndTopicByLink(actor, token, input, visit, (tx) => saveAnswersAndPlusOnes(tx, token, input))
   if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)
   return withoutSession(await applySeatActionByLink(token, input))
 }

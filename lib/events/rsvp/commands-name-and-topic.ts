@@ -8,7 +8,7 @@ import { findRsvp } from '#lib/events/store'
 import { savePersonNameAndTimeZone } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { type NameChoiceInput, saveNameChoice } from './name-choice.ts'
+import { type NameChoiceInput, nameChangesOf, saveNameChoice } from './name-choice.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
@@ -32,13 +32,15 @@ export async function saveGuestNameAndTopic(
   tx: Tx,
   actor: Actor,
   person: Person,
-  { id, name = person.name, topic, named, alwaysNamed }: GuestProfileInput,
+  { id, name = person.name, topic, ...choice }: GuestProfileInput,
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
+  const { named, alwaysNamed } = nameChangesOf(choice)
+
   // Hiding the guest's name needs no sign-in: anyone who has the RSVP link may do it.
   if (name === person.name && !topic && !named && !alwaysNamed) {
-    await saveNameChoice(tx, at, { named, alwaysNamed })
+    await saveNameChoice(tx, at, choice)
     return ok(null)
   }
 
@@ -47,7 +49,7 @@ export async function saveGuestNameAndTopic(
   if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
     return fail('forbidden', 'sign-in-for-that', t('Sign in first to change or show your name, or to propose a topic.'))
   await savePersonNameAndTimeZone(tx, person.id, { name })
-  await saveNameChoice(tx, at, { named, alwaysNamed })
+  await saveNameChoice(tx, at, choice)
   if (!topic) return ok(null)
 
   const { eventId: boardId, commandId } = call

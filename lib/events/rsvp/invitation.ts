@@ -212,7 +212,7 @@ async function acceptInvitations(
   if (!admitted.ok) return admitted
 
   for (const { person, input } of people.filter(isNew))
-    await saveNameChoice(tx, { eventId, personId: person.id }, { named: input.named })
+    await saveNameChoice(tx, { eventId, personId: person.id }, { named: input.named, wasNamed: input.wasNamed })
 
   return ok(people.map((one) => ({ created: isNew(one) })))
 }

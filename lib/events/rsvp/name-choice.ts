@@ -7,15 +7,15 @@ import { ok, type Result, signInFirst } from '#lib/result'
 
 // “Show my name”: asked with each seat, and remembered for those who want that.
 
-/** What a form sent. A missing field changes nothing. */
-export type NameChoiceInput = { named?: boolean | undefined; alwaysNamed?: boolean | undefined }
+/** What a form sent. A missing field changes nothing. `wasNamed` means that “Show my name” started checked. */
+export type NameChoiceInput = Partial<Record<'named' | 'wasNamed' | 'alwaysNamed', boolean | undefined>>
 
 type Seat = { eventId: string; personId: string }
 
 /** How the checkboxes start for this person. `personId` is null for someone whom the site doesn't know yet. */
 export async function readNameChoice(tx: Tx, eventId: string, personId: string | null): Promise<NameChoice> {
   const [choice] = await tx.$queryRaw<NameChoice[]>`
-    ${prepared} SELECT (p."id" IN ${agreedToBeNamed(eventId)} OR r."unnamed" IS NOT TRUE AND ${rememberedNameApplies}) IS TRUE AS "named",
+    ${prepared} SELECT (p."id" IN ${agreedToBeNamed(eventId)} OR r."refusedName" IS NOT TRUE AND ${rememberedNameApplies}) IS TRUE AS "named",
            CASE WHEN NOT e."chathamHouse" THEN p."alwaysNamed" IS TRUE END AS "alwaysNamed"
       FROM "Event" e LEFT JOIN "Person" p ON p."id" = ${personId}::uuid
       LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = p."id"
@@ -28,15 +28,21 @@ export async function getOwnNameChoice(actor: Actor, eventId: string): Promise<N
   return actor.kind === 'member' ? readNameChoice(db(), eventId, actor.id) : null
 }
 
+/** What the guest really chose in a form. */
+export function nameChangesOf({ named, wasNamed, alwaysNamed }: NameChoiceInput): Omit<NameChoiceInput, 'wasNamed'> {
+  // A box that was left checked is no new consent, so the Chatham House Rule still hides a name that is only remembered.
+  const isLeftChecked = named && wasNamed && alwaysNamed !== false
+  // The second box may still be checked after the first was unchecked.
+  const isContradictory = alwaysNamed && named === false
+
+  return { named: isLeftChecked ? undefined : named, alwaysNamed: isContradictory ? undefined : alwaysNamed }
+}
+
 /** The caller must lock the person, and check that the sender may choose for them. */
-export async function saveNameChoice(tx: Tx, seat: Seat, { named, alwaysNamed }: NameChoiceInput): Promise<void> {
-  // A box that was checked from memory is no new consent, so the Chatham House Rule can still hide that name later.
-  const isFromMemory =
-    named && alwaysNamed !== false && (await readNameChoice(tx, seat.eventId, seat.personId)).alwaysNamed
+export async function saveNameChoice(tx: Tx, seat: Seat, input: NameChoiceInput): Promise<void> {
+  const { named, alwaysNamed } = nameChangesOf(input)
 
-  if (isFromMemory) await tx.rsvp.updateMany({ where: seat, data: { unnamed: false } })
-  else if (named !== undefined) await setAgreedToBeNamed(tx, seat, named)
-
+  if (named !== undefined) await setAgreedToBeNamed(tx, seat, named)
   if (alwaysNamed !== undefined) await saveAlwaysNamed(tx, seat.personId, alwaysNamed)
 }
 

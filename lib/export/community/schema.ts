@@ -227,7 +227,7 @@ export const recordSchemas = {
     heldTopics: list,
     answers: z.array(z.object({ question: text, answer: text })),
     named: flag,
-    unnamed: flag.default(false),
+    refusedName: flag.default(false),
     timeZone: timeZone.nullable(),
     importedFrom: shortText.nullable(),
     createdAt: instant,

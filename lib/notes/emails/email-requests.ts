@@ -21,8 +21,8 @@ import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { notesRequestTokenScope } from './api.ts'
+import { inviteToNextEvent } from './mail-blocks.ts'
 import { notesMailBlocks } from './mail-requested-notes.ts'
-import { nextEventBlocks } from './mail-thanks.ts'
 
 /**
  * Stores a request to get an event's notes, and emails a link to confirm it (rule 4 in docs/architecture.md). It treats
@@ -153,7 +153,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       [
         { text: t('Here are the notes you asked for.') },
         ...(await notesMailBlocks(event, notes, site.hourCycle)),
-        ...(await nextEventBlocks(event, site.hourCycle)),
+        ...(await inviteToNextEvent(event, site.hourCycle)),
       ],
       t('You got this email because you asked for these notes.'),
     )

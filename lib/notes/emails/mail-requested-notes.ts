@@ -11,7 +11,7 @@ import type { NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { t } from '#lib/translation/t'
-import { notesAndRecordingLinks } from './mail-thanks.ts'
+import { notesAndRecordingLinks } from './mail-blocks.ts'
 
 /** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
 const maxNotesLength = 8_000

@@ -9,7 +9,7 @@ import { readEventWithNotes } from '#lib/notes/store'
 import { findPersonByEmail } from '#lib/people/person/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { highlightBlocks, nextEventBlocks, notesAndRecordingLinks } from './mail-thanks.ts'
+import { highlightBlocks, inviteToNextEvent, notesAndRecordingLinks } from './mail-blocks.ts'
 
 /**
  * Emails a past event's published notes to subscribers who couldn't make it. Those who also asked for the notes get only
@@ -57,7 +57,7 @@ export const missedEventMails: Pick<MailTemplates, 'notes-missed'> = {
       [
         { text: t('Sorry you couldn’t make it.') },
         ...highlightBlocks(notes.tree),
-        ...(await nextEventBlocks(event, site.hourCycle, guest)),
+        ...(await inviteToNextEvent(event, site.hourCycle, guest)),
         {
           text: t('The notes are on our site.'),
           links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),

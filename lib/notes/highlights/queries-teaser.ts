@@ -19,10 +19,14 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
     readTopicsToCarryOver(db(), id),
     getPreviousEventHighlights(visitor, id),
   ])
-  const published = await readPublishedTitles(id, leftOver)
+
+  const titlesByEvent = await readPublishedTitles(id, leftOver)
+  const published = new Set([...titlesByEvent.values()].flat())
+  // An organizer who cut a topic from the notes doesn't want it emailed either.
+  const uncut = leftOver.filter(({ boardId, title }) => titlesByEvent.get(boardId)?.includes(title) ?? true)
 
   const proposed = new Set(board?.topics.map(({ title }) => title))
-  const titles = new Set([...proposed, ...leftOver.map(({ title }) => title)])
+  const titles = new Set([...proposed, ...uncut.map(({ title }) => title)])
 
   return {
     topics: [...titles].map((title) => ({ title, isLeftOver: !proposed.has(title), isInNotes: published.has(title) })),
@@ -31,14 +35,17 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
 }
 
 /** The titles in the published notes of the events from which topics are left over, or were carried over to this one. */
-async function readPublishedTitles(eventId: string, leftOver: readonly { boardId: string }[]): Promise<Set<string>> {
-  const notes = await db().$queryRaw<{ tree: Root }[]>`
-    SELECT n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
+async function readPublishedTitles(
+  eventId: string,
+  leftOver: readonly { boardId: string }[],
+): Promise<Map<string, string[]>> {
+  const notes = await db().$queryRaw<{ id: string; tree: Root }[]>`
+    SELECT e."id", n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
      WHERE n."status" = 'published' AND e."status" <> 'draft' AND e."id" IN (
        SELECT unnest(${leftOver.map(({ boardId }) => boardId)}::uuid[])
        UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
 
-  return new Set(notes.flatMap(({ tree }) => tree.children.flatMap(titlesIn)))
+  return new Map(notes.map(({ id, tree }) => [id, tree.children.flatMap(titlesIn)]))
 }
 
 /** Notes name a topic as a heading, or as a list item if it wasn't reached. A part of either could mean something else. */

@@ -2,4 +2,4 @@
 ALTER TABLE "Person" ADD COLUMN     "alwaysNamed" BOOLEAN NOT NULL DEFAULT false;
 
 -- AlterTable
-ALTER TABLE "Rsvp" ADD COLUMN     "unnamed" BOOLEAN NOT NULL DEFAULT false;
+ALTER TABLE "Rsvp" ADD COLUMN     "refusedName" BOOLEAN NOT NULL DEFAULT false;

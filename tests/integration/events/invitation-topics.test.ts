@@ -87,9 +87,10 @@ it.each([
   ['- Left over (0 votes)', true],
   ['- Left over from lunch', false],
 ])('takes a left-over topic as approved if the published notes say “%s”: %s', async (line, isApproved) => {
-  const { event, olive, received, propose } = await scene()
+  const { event, olive, preview, received, propose } = await scene()
   await endWithNotes(olive, (await aClosedMeeting()).eventId, `## Not reached\n\n${line}`)
   await propose(unseen)
+  expect((await preview()).mail.text.includes('- Left over')).toBe(isApproved)
 
   valued(await announceEvent(olive, event.id))
   const text = await received()
@@ -103,7 +104,7 @@ it('asks the organizer about new topics before an automatic invitation, and send
   const id = await propose(unseen)
   await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
   await startAllDueAnnouncements()
-  expect(await received(olive.email)).toMatch(/Add these topics.*- Clock skew.*\/announce/is)
+  expect(await received(olive.email)).toMatch(/New topics.*- Clock skew.*\/announce/is)
 
   const toAccept = () => getTopicsToAccept(olive, event.id, readTopicTeaser)
   valued(await announceEvent(olive, event.id, { action: 'save', topics: (await toAccept())?.hashes }))
@@ -112,12 +113,14 @@ it('asks the organizer about new topics before an automatic invitation, and send
   await db().topic.updateMany({ where: { id }, data: { hidden: true } })
   await db().event.update({ where: { id: event.id }, data: { inviteNoticeAt: fromNow(-day) } })
   await startAllDueAnnouncements()
-  expect(await received()).toContain('- Clock skew\n\n')
+  expect(await received()).toContain('- Clock skew')
+  expect(await received()).not.toContain(unseen)
 })
 
 it('shows no secret topics, not even in the preview', async () => {
   const { preview, propose } = await scene()
   await propose(unseen)
+  expect((await preview()).mail.text).toContain(unseen)
 
   await db().board.updateMany({ data: { topicsHidden: true } })
   expect((await preview()).mail.text).not.toContain(unseen)
@@ -141,4 +144,18 @@ it.each([
   await db().event.update({ where: { id: event.id }, data: timesIn(hours / 24) })
   await sendDueInvitationsAndReminders()
   expect(await received(bo.email)).toMatch(new RegExp(`We meet ${word}\\..*- Clock skew`, 's'))
+})
+
+it('keeps a topic accepted while five others are ahead of it', async () => {
+  const { event, olive } = await scene()
+  const boardWith = (titles: string) => async () => ({
+    topics: [...titles].map((title) => ({ title, isLeftOver: false, isInNotes: false })),
+    lastTime: [],
+  })
+
+  for (const titles of ['A', 'BCDEFA']) {
+    const topics = (await getTopicsToAccept(olive, event.id, boardWith(titles)))?.hashes
+    valued(await announceEvent(olive, event.id, { action: 'save', topics }))
+  }
+  expect((await getTopicsToAccept(olive, event.id, boardWith('ABG')))?.newTitles).toEqual(['G'])
 })

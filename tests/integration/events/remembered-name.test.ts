@@ -3,6 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { invitationBody } from '#lib/events/invitations/schema'
+import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { getIsAlwaysNamed, getOwnNameChoice, setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
@@ -44,17 +45,23 @@ it('takes a no for one event', async () => {
   expect([await namesAt(next), await getIsAlwaysNamed(ana)]).toEqual([[], true])
 })
 
-it('doesn’t carry over to the Chatham House Rule, even if that comes after the seat', async () => {
-  const { ana, next } = await remembered()
-  valued(await rsvpAsMember(ana, next.id, { named: true, alwaysNamed: true }))
+it.each(['after the seat', 'while the form is open'])(
+  'doesn’t carry over to a Chatham House Rule that comes %s',
+  async (when) => {
+    const { ana, next } = await remembered()
+    const saveSeat = () => rsvpAsMember(ana, next.id, { named: true, wasNamed: true, alwaysNamed: true }).then(valued)
 
-  await db().event.update({ where: { id: next.id }, data: { chathamHouse: true } })
-  expect(await namesAt(next)).toEqual([])
-  expect(await getOwnNameChoice(ana, next.id)).toEqual({ named: false, alwaysNamed: null })
+    if (when === 'after the seat') await saveSeat()
+    await db().event.update({ where: { id: next.id }, data: { chathamHouse: true } })
+    if (when !== 'after the seat') await saveSeat()
 
-  valued(await rsvpAsMember(ana, next.id, { named: true }))
-  expect(await namesAt(next)).toEqual(['Ana'])
-})
+    expect(await namesAt(next)).toEqual([])
+    expect(await getOwnNameChoice(ana, next.id)).toEqual({ named: false, alwaysNamed: null })
+
+    valued(await rsvpAsMember(ana, next.id, { named: true }))
+    expect(await namesAt(next)).toEqual(['Ana'])
+  },
+)
 
 it('takes the choice on an invitation’s page only with a new seat, and doesn’t remember it', async () => {
   const [event, sue, bo] = [await anEvent(), await aSubscriber('sue'), await aSubscriber('bo')]
@@ -76,4 +83,23 @@ it('lets the RSVP link of someone who has signed in turn it off, but not on', as
 
   valued(await save(false))
   expect([codeOf(await save(true)), await getIsAlwaysNamed(ana)]).toEqual(['sign-in-for-that', false])
+})
+
+it('remembers nothing if the first box is unchecked again', async () => {
+  const ana = await aMember('Ana')
+  valued(await rsvpAsMember(ana, (await anEvent()).id, { named: false, alwaysNamed: true }))
+
+  expect(await getIsAlwaysNamed(ana)).toBe(false)
+})
+
+it('offers to hide a shown name without a sign-in', async () => {
+  const { ana, first } = await remembered()
+  await db().person.updateMany({ data: { hasSignedIn: true } })
+  const link = linkOf(first, (await rsvpsOf(first))[0]?.id ?? '', ana.email)
+  const offered = async () => valued(await getRsvpLinkPageData(visitor, link)).nameChoice
+  expect(await offered()).toEqual({ named: true, alwaysNamed: null })
+
+  for (const named of [true, false])
+    valued(await actByRsvpLink(visitor, link, { action: 'save', named, wasNamed: true }, 'a test'))
+  expect([await namesAt(first), await offered()]).toEqual([[], null])
 })

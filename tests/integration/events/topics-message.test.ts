@@ -36,12 +36,13 @@ it('sends the previewed topics once, as text, to those who haven’t answered', 
   const { topics, mail } = valued(await preview())
   expect(mail.text).toContain('- Clock skew')
   await aTopic(guest, id, 'Unseen')
-  await Promise.all([send(topics), send(topics)])
+  expect((await Promise.all([send(topics), send(topics)])).map(codeOf)).toContain('ok')
 
   expect(await newsFor(sue)).toEqual(['You’re invited', 'The topics so far'])
   expect([await newsFor(bo), await newsFor(cy)]).toEqual([['You’re invited', 'Your seat is saved'], ['You’re invited']])
   const [sent] = await mailsTo(sue)
-  expect(sent?.text).toMatch(/- Clock skew(?!.*Unseen).*Save my seat.*Can’t make it.*Unsubscribe/s)
+  expect(sent?.text).toMatch(/- Clock skew.*Save my seat.*Can’t make it.*Unsubscribe/s)
+  expect(sent?.text).not.toContain('Unseen')
   expect(sent?.html).toContain('[Pay here](https://example.org) &lt;b&gt;')
 
   expect(codeOf(await preview())).toBe('not-offered')
@@ -71,4 +72,11 @@ it('skips someone who saves a seat while the email is queued', async () => {
 
   valued(await acceptInvitation(await invitationOf(sue), { name: 'Sue' }))
   expect(await newsFor(sue)).toEqual(['You’re invited', 'Your seat is saved'])
+})
+
+it('isn’t offered for a full event', async () => {
+  const { preview } = await invitedIn(2)
+  await db().event.updateMany({ data: { capacity: 1 } })
+
+  expect(await preview()).toMatchObject({ failure: { message: 'This event is full.' } })
 })

@@ -11,6 +11,7 @@ it.each([
   `${room}/?authuser=2&pwd=old`,
   `[${room}](${room})`,
   `**${room}**`,
+  `_${room}_`,
   `\`${room}\``,
   'meet.example.org/tea\\_room',
   '<https://meet.example.org/tea%5Froom>',
@@ -18,8 +19,8 @@ it.each([
   expect(find(markdown).callLinks).toHaveLength(1)
 })
 
-it('finds a guest’s personal link', () => {
-  const link = 'https://tea.example.org/j/0193c5d2-7b1a-7c3e-8f00-0123456789ab.abc'
+it.each(['j', 'feedback', 'unsubscribe'])('finds a guest’s personal link to /%s', (page) => {
+  const link = `https://tea.example.org/${page}/0193c5d2-7b1a-7c3e-8f00-0123456789ab.abc`
   expect(find(`Use mine: ${link}`).personalLinks).toEqual([link])
 })
 

@@ -48,7 +48,7 @@ export default async function ConfirmPage({
         {link.unsubscribe ? (
           <>
             <Notice tone="success" title={t('You’re on the list.')}>
-              {tRich('We’ll email {email} when we announce an event.', { email })}
+              <p>{tRich('We’ll email {email} invitations, and sometimes news.', { email })}</p>
             </Notice>
             {next ? (
               <NextEventOffer {...next} readerZone={timeZoneOfActor(actor)} />

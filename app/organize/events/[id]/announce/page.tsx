@@ -33,9 +33,9 @@ export default async function AnnouncePage({
   const recipients =
     announcement.state === 'open' ? announcement.recipients : announcement.state === 'sent' ? announcement.late : 0
 
-  // Sending an invitation by hand accepts its topics too, so that needs no extra press.
+  const toAccept = await getTopicsToAccept(actor, id, readTopicTeaser)
+  // Sending an invitation by hand accepts its topics too, so Send is then the main button.
   const isSentByHand = announcement.state === 'open' && recipients > 0 && !announcement.sendsAt && !announcement.held
-  const toAccept = isSentByHand ? null : await getTopicsToAccept(actor, id, readTopicTeaser)
 
   return (
     <Page width="organize" className="group/organize">
@@ -46,7 +46,9 @@ export default async function AnnouncePage({
         <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
         <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
       </p>
-      {toAccept ? <AcceptTopicsCard event={event} topics={toAccept} action={acceptTopics} /> : null}
+      {toAccept ? (
+        <AcceptTopicsCard event={event} topics={toAccept} isMainAction={!isSentByHand} action={acceptTopics} />
+      ) : null}
       {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
         <SingleButtonForm
           key={String(announcement.held)}
@@ -71,7 +73,7 @@ export default async function AnnouncePage({
             })}
       </p>
       {announcement.state === 'open' || recipients > 0 ? (
-        <div className={cx(toAccept && 'second-choice')}>
+        <div className={cx(toAccept && !isSentByHand && 'second-choice')}>
           <InviteSubscribersCard
             who={actor.id}
             values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}

@@ -22,7 +22,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 import { remind } from './actions.ts'
-import { TopicsLink } from './topics-link.tsx'
+import { TopicLinks } from './topic-links.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
 
@@ -56,9 +56,7 @@ export default async function MessagesPage({
                 : t('Review the email')}
             </TextLink>
           </p>
-          <p className="mt-3 empty:hidden">
-            <TopicsLink eventId={id} />
-          </p>
+          <TopicLinks eventId={id} />
         </Section>
       ) : null}
       <Section title={t('Messages')}>
