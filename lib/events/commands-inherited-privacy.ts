@@ -10,11 +10,29 @@ export function readPrivacyOfEvent(tx: Tx, id: string): Promise<InheritedPrivacy
   return readStrictestPrivacy(tx, { id })
 }
 
-/**
- * The privacy that a series' new events inherit: that of its latest event. Skipped and canceled dates after that one
- * can only make it stricter, because no one keeps their settings up to date. Null if the series has no events.
- */
+/** The privacy that a series' new events inherit. Null if the series has no events. */
 export async function readPrivacyOfSeries(tx: Tx, seriesId: string): Promise<InheritedPrivacy | null> {
+  const planned = await readPrivacyOfFurthestDate(tx, seriesId)
+  const held = await readPrivacyOfLastMeeting(tx, seriesId)
+  if (!planned || !held) return planned
+
+  // Moderators hide topics or counts for a single vote, so a meeting passes on only what it promised its guests.
+  const { chathamHouse, notesHidden, admission } = held
+  return stricterPrivacyOf(planned, { ...planned, chathamHouse, notesHidden, admission })
+}
+
+async function readPrivacyOfLastMeeting(tx: Tx, seriesId: string): Promise<InheritedPrivacy | null> {
+  const last = await tx.event.findFirst({
+    where: { seriesId, status: 'published', startsAt: { lte: new Date() } },
+    select: { id: true },
+    orderBy: { startsAt: 'desc' },
+  })
+
+  return last && readPrivacyOfEvent(tx, last.id)
+}
+
+/** Skipped and canceled dates after that one can only make it stricter, because no one keeps their settings up to date. */
+async function readPrivacyOfFurthestDate(tx: Tx, seriesId: string): Promise<InheritedPrivacy | null> {
   const latest = await tx.event.findFirst({
     where: { seriesId, status: { not: 'cancelled' }, skippedFrom: null },
     select: { startsAt: true },

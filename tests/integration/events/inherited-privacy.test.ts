@@ -8,6 +8,7 @@ import { createSeries, editSeries, skipSeriesDate } from '#lib/events/series/com
 import { type BoardDefaults, defaultBoard } from '#lib/site/schema-board-defaults'
 import { run } from '#tests/support/board'
 import { aMember, anEvent, valued } from '#tests/support/factories'
+import { timesIn } from '#tests/support/invited-people'
 import { claimOf } from '#tests/support/life'
 import { seriesInput } from '#tests/support/series'
 
@@ -105,4 +106,19 @@ it.each(['deleted', 'replaced by an edit'])('stays private when the only draft o
   else valued(await editSeries(olga, id, 0, seriesInput({ ...oneDraft, from: '2099-06-01' })))
 
   expect((await boardOf(await latest())).settings).toMatchObject(strict)
+})
+
+it('takes the rule, private notes and admission from the meeting that was held last too', async () => {
+  const { id } = valued(await createSeries(olga, seriesInput()))
+  const held = await db().event.findFirstOrThrow({ orderBy: { startsAt: 'asc' } })
+  await change(held, strict)
+  await db().event.update({ where: { id: held.id }, data: timesIn(-1) })
+
+  valued(await editSeries(olga, id, 0, seriesInput({ ahead: '5' })))
+  expect((await boardOf(await latest())).settings).toEqual({
+    ...defaultBoard,
+    chathamHouse: true,
+    notesHidden: true,
+    admission: 'rsvps',
+  })
 })
