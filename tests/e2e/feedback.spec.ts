@@ -51,7 +51,7 @@ test('guests answer “Still coming?” the day before, and rate the event after
   // The field is blank now, and saving it must keep the comment.
   await page.getByRole('button', { name: 'Save comment' }).click()
   await page.getByRole('button', { name: 'Email me about new events' }).click()
-  await expect(page.getByText('about future events.')).toBeVisible()
+  await expect(page.getByRole('main').getByText(/^We’ll email .* invitations, and sometimes news/)).toBeVisible()
   await expect(page.getByRole('link', { name: 'See the next event' })).toBeVisible()
 
   const next = (await page.getByRole('link', { name: 'See the next event' }).getAttribute('href')) ?? ''

@@ -162,9 +162,9 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {...((asksStillComing || hasOffer) && { variant: 'secondary' })}
         />
       )}
-      {props.futureEvents}
       {ticket ? <CheckInQrCode {...ticket} /> : null}
       <ShareEventPrompt event={event} state={link.state} />
+      {props.futureEvents}
       <ChangeMyRsvp {...props} />
       {asksStillComing || mayDeclineOffer ? null : cancelForm}
     </>

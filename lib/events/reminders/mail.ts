@@ -1,5 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { dayAfter, localDateOf } from '#lib/dates'
+import { communityUsesCheckIn } from '#lib/events/attendance/store'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import {
@@ -51,7 +52,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
                 { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
                 { small: t('You can join 15 minutes before the start.') },
               ]
-            : [{ link: { label: t('Show my ticket'), url: link } }]),
+            : [{ link: { label: await rsvpPageLabel(), url: link } }]),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
           topicsLine(rsvp),
@@ -103,6 +104,10 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     )
   },
 })
+
+async function rsvpPageLabel(): Promise<string> {
+  return (await communityUsesCheckIn()) ? t('Show my ticket') : t('Open your RSVP')
+}
 
 /** Goes by the reader's calendar, since a reminder that is sent late may arrive on the day itself. */
 function todayOrTomorrowBlocks(startsAt: Date, readerZone: string): MailBlock[] {

@@ -54,7 +54,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
       site,
       [
         {
-          text: t('Would you like an email whenever {community} announces a new event?', {
+          text: t('Would you like invitations from {community}, and sometimes news?', {
             community: isolateBidi(site.name),
           }),
         },

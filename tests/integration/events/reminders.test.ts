@@ -220,10 +220,15 @@ it('asks “Still coming?” with times in both zones, and takes the answer from
   expect(codeOf(await keep())).toBe('no-seat')
 })
 
-it('reminds an hour before with Join or the ticket, also guests who got their seat that day', async () => {
+it.each([
+  ['Show my ticket', true],
+  ['Open your RSVP', false],
+])('reminds an hour before with Join or “%s”, also guests who got their seat that day', async (label, usesCheckIn) => {
   const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room', separateSeats: true })
   const [ana, bo] = [await aSeat('Ana', event, 3 * hour), await aSeat('Bo', event)]
   await aSeat('Cy', event, 0)
+  if (usesCheckIn)
+    await db().walkIn.create({ data: { id: crypto.randomUUID(), eventId: event.id, name: 'Di', cameAt: new Date() } })
   await db().rsvp.update({ where: { id: ana.rsvpId }, data: { mode: 'online' } })
   await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
   expect(await reminded()).toEqual(['event-reminder ana@example.org', 'event-reminder bo@example.org'])
@@ -231,7 +236,7 @@ it('reminds an hour before with Join or the ticket, also guests who got their se
   const [[online], [there]] = [await mailbox(ana.email), await mailbox(bo.email)]
   expect(online?.subject).toBe('Starting soon: Coffee Chat')
   expect(online?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
-  expect(there?.html).toMatch(/class="on-button"[^>]*>Show my ticket</)
+  expect(there?.html).toMatch(new RegExp(`class="on-button"[^>]*>${label}<`))
   expect(there?.text).not.toContain('/j/')
 })
 

@@ -80,3 +80,13 @@ it('isn’t offered for a full event', async () => {
 
   expect(await preview()).toMatchObject({ failure: { message: 'This event is full.' } })
 })
+
+it('is for organizers, and goes into the audit log', async () => {
+  const { id, preview, send } = await invitedIn(2)
+  const { topics } = valued(await preview())
+  expect(codeOf(await sendTopicsMessage(await aMember('Mia'), { id, topics }, readTopicTeaser))).toBe('organizers-only')
+
+  valued(await send(topics))
+  const entries = await db().auditEntry.findMany({ orderBy: { act: 'asc' } })
+  expect(entries.map(({ act }) => act)).toEqual(['event-announced', 'invitation-saved', 'message-sent'])
+})

@@ -81,7 +81,7 @@ it('names the first three topics if the notes have no takeaways', async () => {
     ['Raft', 'Paxos', 'Zab', 'Gossip'].map((title) => `## ${title}\n\n- Hard`).join('\n\n'),
   )
 
-  expect(text).toMatch(/what we talked about.*Raft.*Paxos.*Zab.*Read the notes/s)
+  expect(text).toMatch(/What we talked about.*Raft.*Paxos.*Zab.*Read the notes/s)
   expect(text).not.toMatch(/Gossip|Hard|Takeaways|recording/)
 })
 

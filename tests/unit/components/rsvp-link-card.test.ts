@@ -62,8 +62,8 @@ const nameBox = (html: string) => /<input type="checkbox"[^>]*name="named"[^>]*>
 it('lets guests choose whether the event’s page shows their name, unless the link may not change it', () => {
   for (const state of ['unconfirmed', 'going', 'waitlisted']) {
     expect(shown({ mayActForGuest: false, state })).not.toContain('Show my name')
-    expect(nameBox(shown({ mayActForGuest: true, state, named: false }))).not.toMatch(/ checked|^$/)
-    expect(nameBox(shown({ mayActForGuest: true, state, named: true }))).toContain(' checked')
+    expect(nameBox(shown({ mayActForGuest: true, state, nameChoice: { named: false } }))).not.toMatch(/ checked|^$/)
+    expect(nameBox(shown({ mayActForGuest: true, state, nameChoice: { named: true } }))).toContain(' checked')
   }
   expect(
     shown({ mayActForGuest: true, state: 'cancelled', undo: { from: 'seat', seat: true, roles: [] } }),
@@ -109,7 +109,12 @@ it('says so if the seats that someone chose are taken, before they confirm', () 
 
 it('lets people decline an offered seat right below the button that accepts it', () => {
   const offered = { offeredUntil: '2026-12-11T04:00:00Z', plusOnes: 0, wanted: null }
-  const at = { mayActForGuest: true, state: 'offered', event: { ...event, timeZone: 'UTC', mine: offered } }
+  const at = {
+    mayActForGuest: true,
+    nameChoice: { named: false },
+    state: 'offered',
+    event: { ...event, timeZone: 'UTC', mine: offered },
+  }
   expect(shown(at)).toMatch(/Accept the seat.*I can’t make it.*Show my name/s)
   const switching = { ...at, state: 'going', event: { ...at.event, mine: { ...offered, wanted: 'online' } } }
   expect(shown(switching)).toMatch(/Accept the seat.*Show my name.*I can’t make it/s)

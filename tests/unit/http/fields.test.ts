@@ -16,6 +16,8 @@ it('finds the fields of objects, unions and wrapped schemas', () => {
     'plusOnes',
     'subscribe',
     'named',
+    'wasNamed',
+    'alwaysNamed',
     'wait',
     ...questionSlots.map((slot) => `answer${slot}`),
     ...questionSlots.map((slot) => `question${slot}`),

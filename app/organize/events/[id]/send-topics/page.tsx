@@ -35,11 +35,10 @@ export default async function SendTopicsPage({
       <Section title={t('Send the topics')}>
         {offer.ok ? (
           <>
-            <MailPreview mail={offer.value.mail} />
             <SingleButtonForm
               action={sendTopics}
               fields={{ id, topics: offer.value.topics }}
-              className="mt-6 grid justify-items-start gap-3"
+              className="mb-6 grid justify-items-start gap-3"
             >
               <SubmitButton>
                 {t(
@@ -53,6 +52,7 @@ export default async function SendTopicsPage({
                 })}
               </p>
             </SingleButtonForm>
+            <MailPreview mail={offer.value.mail} />
           </>
         ) : (
           <EmptyState>{offer.failure.message}</EmptyState>
