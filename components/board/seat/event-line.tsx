@@ -28,7 +28,9 @@ const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
 
 function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
   const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
-  const hasProposed = useBoard(({ me }) => Boolean(me?.topics.length))
+  const { store } = useBoardLive()
+  // During a discussion, the topic and its timer need the room.
+  const offersShare = useBoard(({ me, view }) => Boolean(me?.topics.length) && view.phase !== 'discussing')
 
   return (
     <p className="board-line">
@@ -38,7 +40,9 @@ function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
         {hasRsvp || event.rsvpsClosed ? t('Event details') : t('Save a seat')}
       </a>
       {/* It names no topic, which would reveal the author of an anonymous one. */}
-      {hasProposed && !event.rsvpsClosed ? <ShareButton path={paths.event(event.slug)} title={event.title} /> : null}
+      {offersShare && !event.rsvpsClosed ? (
+        <ShareButton path={paths.event(event.slug)} title={event.title} announce={(text) => store.announce(text)} />
+      ) : null}
     </p>
   )
 }
