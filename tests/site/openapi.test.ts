@@ -24,6 +24,7 @@ const needSecret = new Set([
   'confirmNotesLink',
   'chooseFutureEvents',
   'undoSeries',
+  'declineInvitation',
 ])
 
 /** Edits come first, because their examples name the first revision. Signing out comes last, since it ends the sessions. */

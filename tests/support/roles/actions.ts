@@ -175,7 +175,8 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/send-topics/actions.ts sendTopics': {
-    cells: organizersOnly,
+    // The event is years ahead. topics-bring-people.spec.ts sends them.
+    cells: organizersOnly.replace('done', 'not-offered'),
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/announce/actions.ts announce': { cells: organizersOnly, send: event },
