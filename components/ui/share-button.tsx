@@ -3,11 +3,8 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { t } from '#lib/translation/t'
 import { Button } from './button.tsx'
-import { hasShareSheet, type ShareOutcome, shareLink } from './share-link.ts'
+import { copiedLabelMs, hasShareSheet, notCopiedText, type ShareOutcome, shareLink } from './share-link.ts'
 import { useHydrated } from './use-hydrated.ts'
-
-/** How long the button says “Copied” before its label returns. */
-const copiedLabelMs = 3_000
 
 type Props = {
   /** Must be public. The page's own address is never shared, since it may be a personal link. */
@@ -53,5 +50,5 @@ export function ShareButton({ path, title, announce }: Props): ReactNode {
 }
 
 function outcomeText(outcome: 'copied' | 'refused', url: string): string {
-  return outcome === 'copied' ? t('Link copied.') : `${t('Your browser didn’t allow that. Copy it from here:')} ${url}`
+  return outcome === 'copied' ? t('Link copied.') : `${notCopiedText()} ${url}`
 }

@@ -1,4 +1,11 @@
+import { t } from '#lib/translation/t'
+
 export type ShareOutcome = 'sheet' | 'copied' | 'refused'
+
+/** How long a button says “Copied” before its label returns. */
+export const copiedLabelMs = 3_000
+
+export const notCopiedText = (): string => t('Your browser didn’t allow that. Copy it from here:')
 
 /** The person closed the sheet, or pressed again while it was open. Neither asks for a copy. */
 const harmlessErrors = ['AbortError', 'InvalidStateError']
@@ -17,7 +24,7 @@ export async function shareLink(link: { title: string; url: string }): Promise<S
   }
 }
 
-async function copyLink(url: string): Promise<ShareOutcome> {
+export async function copyLink(url: string): Promise<ShareOutcome> {
   try {
     await navigator.clipboard.writeText(url)
     return 'copied'

@@ -4,12 +4,8 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { linkWithCode } from '#components/board/live/labels-and-formatting.ts'
 import { Button } from '#components/ui/button.tsx'
+import { copiedLabelMs, copyLink, notCopiedText } from '#components/ui/share-link.ts'
 import { t } from '#lib/translation/t'
-
-const notCopiedText = () => t('Your browser didn’t allow that. Copy it from here:')
-
-/** How long the button says “Copied” before its label returns. */
-const copiedLabelMs = 3_000
 
 type Props = { address: string; code: string | undefined }
 
@@ -26,14 +22,10 @@ export function CopyLinkButton({ address, code }: Props): ReactNode {
   }, [outcome])
 
   async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(link)
-      setOutcome({ link, copied: true })
-      store.announce(t('Link copied.'))
-    } catch {
-      setOutcome({ link, copied: false })
-      store.announce(notCopiedText())
-    }
+    const isCopied = (await copyLink(link)) === 'copied'
+
+    setOutcome({ link, copied: isCopied })
+    store.announce(isCopied ? t('Link copied.') : notCopiedText())
   }
 
   return (
