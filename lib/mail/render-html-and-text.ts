@@ -1,5 +1,6 @@
 import type { Root } from 'hast'
-import { hasSeatLink, seatWarning } from '#lib/auth/seat-warning'
+import { hasSeatLink } from '#lib/auth/personal-links'
+import { seatWarning } from '#lib/auth/seat-warning'
 import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'

@@ -1,4 +1,4 @@
-import { hasSeatLink } from '#lib/auth/seat-warning'
+import { isPersonalLink } from '#lib/auth/personal-links'
 import { callUrlMatcher } from '#lib/events/meeting-links/rules'
 import { findUrls } from '#lib/markdown/urls'
 
@@ -6,9 +6,6 @@ export type PrivateDetails = { callLinks: string[]; personalLinks: string[]; ema
 
 // Not after a slash or an @, as in a mailing list's archive or a Mastodon name.
 const emailAddress = /(?<![\p{L}\d._%+/@-])[\p{L}\d._%+-]{1,64}@(?:[\p{L}\d-]{1,63}\.){1,8}\p{L}{2,24}/gu
-
-const otherPersonalLink =
-  /\/(?:feedback|(?:un)?subscribe|notes-request|undo-series|offer|address|sign-in\/link)\/[\da-f-]{36}\./
 
 /** Finds what a pasted chat often has, and readers of the notes shouldn't get. Lists each link and address once. */
 export function findPrivateDetails(markdown: string, callUrls: readonly string[]): PrivateDetails {
@@ -20,7 +17,7 @@ export function findPrivateDetails(markdown: string, callUrls: readonly string[]
 
   return {
     callLinks: linksThat(callUrlMatcher(callUrls)),
-    personalLinks: linksThat((url) => hasSeatLink(url) || otherPersonalLink.test(url)),
+    personalLinks: linksThat(isPersonalLink),
     emails: [...new Set(text.match(emailAddress))],
   }
 }

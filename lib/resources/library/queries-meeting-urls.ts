@@ -1,4 +1,4 @@
-import { hasSeatLink } from '#lib/auth/seat-warning'
+import { isPersonalLink } from '#lib/auth/personal-links'
 import type { Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { callUrlMatcher } from '#lib/events/meeting-links/rules'
@@ -11,8 +11,11 @@ function isBoardUrl(text: string): boolean {
   return url?.host === new URL(env().siteUrl).host && boardPath.test(url.pathname)
 }
 
-/** Returns a test for links to our calls, seats and boards. People paste them into notes, but they are no resources. */
+/**
+ * Returns a test for links to our calls and boards, and for personal links. People paste them into notes, but they are
+ * no resources.
+ */
 export async function readMeetingUrlMatcher(tx: Tx): Promise<(url: string) => boolean> {
   const isCallUrl = callUrlMatcher(await listCallUrls(tx))
-  return (url) => isCallUrl(url) || hasSeatLink(url) || isBoardUrl(url)
+  return (url) => isCallUrl(url) || isPersonalLink(url) || isBoardUrl(url)
 }

@@ -148,3 +148,12 @@ it('suggests no link to a call, a seat or a board, however many there are', asyn
   await notesOn('2026-04-01', `## Latency\n\n${urls.join('\n\n')}`)
   expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([{ url: paper }])
 })
+
+it.each(['feedback', 'unsubscribe', 'sign-in/link'])('suggests no personal link to /%s', async (path) => {
+  const article = `https://example.org/${path}/explained`
+  const urls = [`${env().siteUrl}/${path}/${newId()}.abc`, article]
+  expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([article])
+
+  await notesOn('2026-04-01', `## Latency\n\n${urls.join('\n\n')}`)
+  expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([{ url: article }])
+})
