@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
-import { readMeetingUrlMatcher } from '#lib/resources/library/queries-meeting-urls'
+import { readExcludedUrlMatcher } from '#lib/resources/library/queries-excluded-urls'
 import { listPossibleDuplicates, listUrlsUnknownToLibrary } from '#lib/resources/library/store'
 import * as store from '#lib/resources/library/store-library'
 import { type ManagedResource, resourceKindOrder } from '#lib/resources/library/view'
@@ -111,13 +111,13 @@ export async function getPossibleDuplicates(
 }
 
 /**
- * Filters out URLs that are in the library or in published notes, were suggested or dismissed, or lead to our own
- * meetings. Organizers only.
+ * Filters out URLs that are in the library or in published notes, were suggested or dismissed, are personal, or
+ * lead to our own meetings. Organizers only.
  */
 export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
 
-  const isMeetingUrl = await readMeetingUrlMatcher(db())
+  const isExcluded = await readExcludedUrlMatcher(db())
   const unknown = await listUrlsUnknownToLibrary(db(), urls)
-  return ok(unknown.filter((url) => !isMeetingUrl(url)))
+  return ok(unknown.filter((url) => !isExcluded(url)))
 }

@@ -9,7 +9,7 @@ import { lockPerson } from '#lib/people/person/store'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from '#lib/resources/commands-resources'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
-import { readMeetingUrlMatcher } from '#lib/resources/library/queries-meeting-urls'
+import { readExcludedUrlMatcher } from '#lib/resources/library/queries-excluded-urls'
 import { type FolderDecision, type SuggestionInput, urlBody } from '#lib/resources/library/schema'
 import { deleteSuggestionsByUrl, lockLibrary } from '#lib/resources/library/store'
 import { resourceKindOf } from '#lib/resources/library/view'
@@ -181,12 +181,12 @@ export async function getSuggestions(
 }
 
 async function listSuggestedLinksOfNotes(tx: Tx): Promise<LinkNotInLibrary[]> {
-  const isMeetingUrl = await readMeetingUrlMatcher(tx)
+  const isExcluded = await readExcludedUrlMatcher(tx)
 
   // No one can dismiss the links that are left out, so read past them, or they would fill the list over time.
   for (let limit = shown; ; limit *= 4) {
     const links = await listLinksNotInLibrary(tx, limit)
-    const suggested = links.filter((link) => urlBody.safeParse(link).success && !isMeetingUrl(link.url))
+    const suggested = links.filter((link) => urlBody.safeParse(link).success && !isExcluded(link.url))
     if (suggested.length >= shown || links.length < limit) return suggested.slice(0, shown)
   }
 }

@@ -1,3 +1,5 @@
+import { globSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, it } from 'vitest'
 import { findPrivateDetails } from '#lib/notes/text/rules-find-private-details'
 
@@ -19,8 +21,17 @@ it.each([
   expect(find(markdown).callLinks).toHaveLength(1)
 })
 
-it.each(['j', 'feedback', 'unsubscribe'])('finds a guest’s personal link to /%s', (page) => {
-  const link = `https://tea.example.org/${page}/0193c5d2-7b1a-7c3e-8f00-0123456789ab.abc`
+// So that a new page with a token can't be forgotten.
+const personalPaths = globSync('app/**/{page.tsx,route.ts}')
+  .filter((file) => file.includes('[token]') && !file.startsWith('app/api/'))
+  .map((file) => dirname(file).replaceAll(/^app|\/\(\w+\)/g, ''))
+
+it('knows the pages that take a token', () => {
+  expect(personalPaths).toEqual(expect.arrayContaining(['/j/[token]', '/feedback/[token]', '/unsubscribe/[token]']))
+})
+
+it.each(personalPaths)('finds a guest’s personal link to %s', (path) => {
+  const link = `https://tea.example.org${path.replace('[token]', '0193c5d2-7b1a-7c3e-8f00-0123456789ab.abc')}`
   expect(find(`Use mine: ${link}`).personalLinks).toEqual([link])
 })
 

@@ -12,10 +12,10 @@ function isBoardUrl(text: string): boolean {
 }
 
 /**
- * Returns a test for links to our calls and boards, and for personal links. People paste them into notes, but they are
- * no resources.
+ * Returns a test for links to our calls and boards, and for personal links. People paste them into notes, but they
+ * don't belong in the library.
  */
-export async function readMeetingUrlMatcher(tx: Tx): Promise<(url: string) => boolean> {
+export async function readExcludedUrlMatcher(tx: Tx): Promise<(url: string) => boolean> {
   const isCallUrl = callUrlMatcher(await listCallUrls(tx))
   return (url) => isCallUrl(url) || isPersonalLink(url) || isBoardUrl(url)
 }
