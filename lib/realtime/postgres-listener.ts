@@ -80,6 +80,9 @@ class Listener {
     client.on('error', () => this.#lost(client))
     client.on('end', () => this.#lost(client))
     this.#open(client).catch((error: unknown) => {
+      // `stop` ends the connection, which fails a query that is still running.
+      if (this.#stopped) return
+
       log().warn({ err: error }, 'LISTEN failed; retrying')
       this.#lost(client)
     })
