@@ -15,6 +15,9 @@ import { GET as getTime } from '../../../app/api/time/route.ts'
 
 type Answer = { status: number; body: Record<string, unknown>; cookies: string; response: Response }
 
+/** Keeps them from garbage collection, after which Node no longer passes an abort on to a request's signal. */
+const requests: Request[] = []
+
 async function call(
   route: typeof getBoard,
   boardId: string,
@@ -22,6 +25,8 @@ async function call(
   { query = '', address = '127.0.0.1' } = {},
 ): Promise<Answer> {
   const request = new Request(`http://127.0.0.1:3000/api/boards/${boardId}${query}`, init)
+  requests.push(request)
+
   const context = { response: {} as ServerResponse, address, loopback: true, nonce: '' }
   const response = await withRequestContext(context, () => route(request, { params: Promise.resolve({ boardId }) }))
   const cookies = response.headers.getSetCookie().map((line) => line.split(';')[0])
