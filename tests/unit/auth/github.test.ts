@@ -33,7 +33,10 @@ beforeAll(async () => {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   github = { id: 'github', name: 'GitHub', site: url, api: url, clientId: 'an id', clientSecret: 'a secret' }
 })
-afterAll(() => server.close())
+afterAll(() => {
+  warnings.mockRestore()
+  server.close()
+})
 beforeEach(() => {
   useEnv()
   warnings.mockClear()
