@@ -64,7 +64,15 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
   'sign-in/link': ({ token }) => getPersonBySignInLink(visitor, token),
 }
 
+async function readGuests() {
+  const events = await readEvents()
+  return events.map(({ rsvps, board }) => [rsvps, board?.participants ?? []])
+}
+
 export const opensAllLinks = userStep('PERSON opens every link of every email', ['stranger'], {}, async ({ world }) => {
+  // Not `world.events`: the oracles have opened boards since, which links a signed-in guest's participant to their account.
+  const before = await readGuests()
+
   for (const person of world.people)
     for (const link of linksOf(world, person)) {
       const user = strangerWithLinkOf(world, person, link.to)
@@ -72,8 +80,7 @@ export const opensAllLinks = userStep('PERSON opens every link of every email', 
       await pressWithoutRight(person, user, link)
     }
 
-  const guestsOf = (events: World['events']) => events.map(({ rsvps, board }) => [rsvps, board?.participants ?? []])
-  if (!isDeepStrictEqual(guestsOf(await readEvents()), guestsOf(world.events)))
+  if (!isDeepStrictEqual(await readGuests(), before))
     throw new Breach('Links: opening one stores nothing', 'An RSVP or a participant has changed')
   return ok(null)
 })
