@@ -58,7 +58,7 @@ const longUnit = [
 const longIntegration = [
   'board/carry',
   'cli/*',
-  'db/{backup,embedded,embedded-accounts,released-links,releases,time-zone}',
+  'db/{backup,embedded,embedded-accounts,released-links,released-seat-links,releases,time-zone}',
   'events/{api,guest-states,messages,organize,removal,season,series}',
   'export/{community,round-trip}',
   'health/checks',

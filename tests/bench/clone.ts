@@ -13,9 +13,14 @@ export function freshClone({ stops }: Bench): Promise<string> {
   return stops.open(copyFiles, remove, 60_000)
 }
 
-/** The earlier release that figures are compared with: the last one, unless BENCH_RELEASE=0.4.0. */
-export const release =
-  process.env.BENCH_RELEASE === '0.4.0' ? { name: '0.4.0', commit: '87e85e0c' } : { name: '0.5.0', commit: '9ff136bd' }
+const lastRelease = { name: '0.6.0', commit: '81cf6d93' }
+const earlierReleases = [
+  { name: '0.5.0', commit: '9ff136bd' },
+  { name: '0.4.0', commit: '87e85e0c' },
+]
+
+/** The release that figures are compared with: the last one, unless BENCH_RELEASE names another. */
+export const release = earlierReleases.find(({ name }) => name === process.env.BENCH_RELEASE) ?? lastRelease
 
 /**
  * A folder with that release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if

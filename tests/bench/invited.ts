@@ -5,6 +5,7 @@ import { makeToken } from '#lib/auth/token'
 import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
 import { paths } from '#lib/paths'
 import { type Answer, cookieHeader, exchange, textOf } from '#tests/bench/client'
+import { release } from '#tests/bench/clone'
 import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { insistOnSeats, untilMailed } from '#tests/bench/confirms'
 import { type Figures, percentile } from '#tests/bench/numbers'
@@ -89,7 +90,7 @@ async function invite(client: Client, site: Site, people: number): Promise<{ eve
 
 /** Releases up to 0.5.0 refuse a link that is signed to give its seat. */
 function tokenOf(eventId: string, { id, email }: { id: string; email: string }, site: Site): string {
-  const scope = { ...invitationTokenScopeOf(eventId, email), givesSeat: !site.isRelease }
+  const scope = { ...invitationTokenScopeOf(eventId, email), givesSeat: !site.isRelease || release.name >= '0.6.0' }
   return `${eventId}.${makeToken(id, new Date(Date.now() + 3_600_000), scope)}`
 }
 

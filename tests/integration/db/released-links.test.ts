@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import type { ServerResponse } from 'node:http'
 import { beforeEach, expect, it } from 'vitest'
 import { POST as postCommand } from '#app/api/boards/[boardId]/commands/route'
 import { POST as postParticipant } from '#app/api/boards/[boardId]/participants/route'
@@ -10,64 +9,29 @@ import { POST as postJoin } from '#app/api/join/[token]/route'
 import { POST as postRsvp } from '#app/api/rsvps/[token]/route'
 import { visitor } from '#lib/auth/actor'
 import { hasSeatCookie } from '#lib/auth/seat-cookie'
-import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
-import { env, setEnv } from '#lib/env'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { getRememberedSeat, openSeatLink } from '#lib/events/rsvp/remembered-seat'
-import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
-import { installClock, setClock } from '#tests/season/clock'
+import { setClock } from '#tests/season/clock'
 import { valued } from '#tests/support/factories'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { Browser, openReleasedSite } from '#tests/support/released-site'
 
 // Links and cookies that 0.5.0 made came with no warning, so none of them gives a guest's seat on the board.
 // tests/fixtures/releases/README.md says whose they are.
 
-const { madeAt, site, tokens, cookies } = JSON.parse(readFileSync('tests/fixtures/releases/0.5.0.links.json', 'utf8'))
+const { tokens, cookies } = JSON.parse(readFileSync('tests/fixtures/releases/0.5.0.links.json', 'utf8'))
 
 let closedId: string
 let upcomingId: string
 
 beforeEach(async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.5.0.backup.gz')
-  const uninstallClock = await installClock(url)
-  await switchDatabase(url)
-  setEnv({ ...env(), ...site })
-  // Links expire, so it is always the minute after the backup.
-  await setClock(Date.parse(madeAt) + 60_000)
+  const close = await openReleasedSite('0.5.0')
 
   closedId = (await db().event.findFirstOrThrow({ where: { title: 'Phone and laptop' } })).id
   upcomingId = (await db().event.findFirstOrThrow({ where: { title: 'Links in the mail' } })).id
-  return uninstallClock
+  return close
 })
-
-/** Calls routes, and keeps the cookies that they set. */
-class Browser {
-  cookie: string
-
-  constructor(cookie = '') {
-    this.cookie = cookie
-  }
-
-  async send(route: typeof getBoard, params: Record<string, string>, body?: object): Promise<Response> {
-    const headers = { 'content-type': 'application/json', cookie: this.cookie }
-    const request = new Request(env().siteUrl, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
-    const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-    const response = await withRequestContext(context, () => route(request, { params: Promise.resolve(params) }))
-
-    this.cookie = [...response.headers.getSetCookie().map((line) => line.split(';')[0]), this.cookie].join('; ')
-    return response
-  }
-
-  /** The same for a request that must succeed. Returns its answer. */
-  async call(...request: Parameters<Browser['send']>) {
-    const response = await this.send(...request)
-    expect(response.status, await response.clone().text()).toBe(200)
-    return response.json()
-  }
-}
 
 const rsvpOf = (name: string) => db().rsvp.findFirstOrThrow({ where: { person: { email: `${name}@example.org` } } })
 

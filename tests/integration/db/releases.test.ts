@@ -58,7 +58,9 @@ function rowCounts(release: string): [table: string, rows: number][] {
   })
 }
 
-it.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'])('opens a backup of %s with all rows', async (release) => {
+const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0']
+
+it.each(releases)('opens a backup of %s with all rows', async (release) => {
   const { url } = await open(release)
   // A restore ends sessions, and forgets the other machine's backups and problems.
   const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
@@ -346,4 +348,18 @@ it('does not merge a guest who is on a board of 0.5.0 twice', async () => {
     { personId },
     { id: participantId, personId: null },
   ])
+})
+
+it.each([
+  ['backup', () => open('0.6.0')],
+  ['export', () => importExport('0.6.0')],
+])('keeps the answers, the invited guest and the private date in the %s of 0.6.0', async (_, load) => {
+  const { organizer } = await load()
+  await db().localMail.deleteMany()
+  await expectRecordsOf('0.6.0', 25, organizer)
+
+  expect(await db().event.findFirst({ where: { date: '2099-03-12' }, include: { board: true } })).toMatchObject({
+    chathamHouse: true,
+    board: { admission: 'code' },
+  })
 })
