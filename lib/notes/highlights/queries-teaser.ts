@@ -10,23 +10,24 @@ import { textOf } from '#lib/markdown/excerpt'
 import { votesSuffix } from '#lib/notes/text/rules-headings'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { getPreviousEventHighlights, type Highlights } from './queries.ts'
+import { getPreviousEventHighlights, getPreviousEventId, type Highlights } from './queries.ts'
 
-/** Reads as a visitor, so that hidden and secret topics stay out. A title that was proposed twice comes once. */
+/**
+ * An event's topics, then those that are left over from the last meeting. Reads as a visitor, so that hidden and secret topics
+ * stay out. A title that was proposed twice comes once.
+ */
 export const readTopicTeaser: TopicTeaser = async ({ id }) => {
-  const [board, leftOver, lastTime] = await Promise.all([
+  const [board, earlier, lastId, lastTime] = await Promise.all([
     getPublicTopicsOfEvent(visitor, id),
     readTopicsToCarryOver(db(), id),
+    getPreviousEventId(visitor, id),
     getPreviousEventHighlights(visitor, id),
   ])
-
-  const titlesByEvent = await readPublishedTitles(id, leftOver)
-  const published = new Set([...titlesByEvent.values()].flat())
-  // An organizer who cut a topic from the notes doesn't want it emailed either.
-  const uncut = leftOver.filter(({ boardId, title }) => titlesByEvent.get(boardId)?.includes(title) ?? true)
+  const published = await readPublishedTitles(id, lastId)
 
   const proposed = new Set(board?.topics.map(({ title }) => title))
-  const titles = new Set([...proposed, ...uncut.map(({ title }) => title)])
+  const leftOver = earlier.filter(({ boardId }) => boardId === lastId)
+  const titles = new Set([...proposed, ...leftOver.map(({ title }) => title)])
 
   return {
     topics: [...titles].map((title) => ({ title, isLeftOver: !proposed.has(title), isInNotes: published.has(title) })),
@@ -34,18 +35,14 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
   }
 }
 
-/** The titles in the published notes of the events from which topics are left over, or were carried over to this one. */
-async function readPublishedTitles(
-  eventId: string,
-  leftOver: readonly { boardId: string }[],
-): Promise<Map<string, string[]>> {
-  const notes = await db().$queryRaw<{ id: string; tree: Root }[]>`
-    SELECT e."id", n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
+/** The titles in the published notes of the last meeting, and of the events from which topics were carried over to this one. */
+async function readPublishedTitles(eventId: string, lastId: string | null): Promise<Set<string>> {
+  const notes = await db().$queryRaw<{ tree: Root }[]>`
+    SELECT n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
      WHERE n."status" = 'published' AND e."status" <> 'draft' AND e."id" IN (
-       SELECT unnest(${leftOver.map(({ boardId }) => boardId)}::uuid[])
-       UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
+       SELECT ${lastId}::uuid UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
 
-  return new Map(notes.map(({ id, tree }) => [id, tree.children.flatMap(titlesIn)]))
+  return new Set(notes.flatMap(({ tree }) => tree.children.flatMap(titlesIn)))
 }
 
 /** Notes name a topic as a heading, or as a list item if it wasn't reached. A part of either could mean something else. */

@@ -90,12 +90,23 @@ it.each([
   const { event, olive, preview, received, propose } = await scene()
   await endWithNotes(olive, (await aClosedMeeting()).eventId, `## Not reached\n\n${line}`)
   await propose(unseen)
-  expect((await preview()).mail.text.includes('- Left over')).toBe(isApproved)
+  expect((await preview()).mail.text).toContain('- Left over')
+  const toAccept = await getTopicsToAccept(olive, event.id, readTopicTeaser)
+  expect(toAccept?.newTitles.includes('Left over')).toBe(!isApproved)
 
   valued(await announceEvent(olive, event.id))
   const text = await received()
   expect(text?.includes('- Left over')).toBe(isApproved)
   expect(text).not.toContain(unseen)
+})
+
+it('lists only the topics that are left over from the last meeting', async () => {
+  const { olive, preview } = await scene()
+  await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: timesIn(-30) })
+  expect((await preview()).mail.text).toContain('- Left over')
+
+  await endWithNotes(olive, (await anEvent()).id)
+  expect((await preview()).mail.text).not.toContain('Left over')
 })
 
 it('asks the organizer about new topics before an automatic invitation, and sends those that stay public', async () => {

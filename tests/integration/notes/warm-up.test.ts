@@ -92,9 +92,9 @@ it('takes as last time the latest event that was held, and prefers the same seri
 
 it('puts topics that were left over, and a published takeaway, in the invitation', async () => {
   const ago = (days: number) => ({ startsAt: fromNow(-days * day), endsAt: fromNow(-days * day + hour) })
-  await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: ago(30) })
+  const last = await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: ago(7) })
   const olive = await aMember('Olive', 'organizer')
-  const [last, next] = [await anEvent(ago(7)), await anEvent()]
+  const next = await anEvent()
   await write(olive, last.id, ['Add **jitter**.'])
   expect(await readTopicTeaser(next)).toEqual({
     topics: [{ title: 'Left over', isLeftOver: true, isInNotes: false }],
