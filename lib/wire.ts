@@ -39,7 +39,6 @@ import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/emai
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/emails/email-requests'
 import { notesMails } from '#lib/notes/emails/mail'
 import { thanksMails } from '#lib/notes/emails/mail-thanks'
-import { missedEventMails } from '#lib/notes/emails/missed-event'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { finishUnopposedEmailChange } from '#lib/people/account/email-change'
@@ -74,7 +73,6 @@ export const mailTemplates: MailTemplates = {
   ...seatConfirmationTemplates(buildCarryOverMailBlocks),
   ...notesMails,
   ...thanksMails,
-  ...missedEventMails,
   ...notesRequestMails,
 }
 

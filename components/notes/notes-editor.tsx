@@ -132,11 +132,11 @@ function recipientsText(
     )
   if (guests === 0)
     return t(
-      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {asked, plural, one {the person who asked for them} other {the # people who asked for them}}{isOver, select, true {.} other {, once the event is over.}}',
+      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {asked, plural, one {the person who asked for them or couldn’t make it} other {the # people who asked for them or couldn’t make it}}{isOver, select, true {.} other {, once the event is over.}}',
       { after, isOver, asked },
     )
   return t(
-    '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}, and to {asked, plural, one {the person who asked for them} other {the # people who asked for them}}{isOver, select, true {.} other {, once the event is over.}}',
+    '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}, and to {asked, plural, one {the person who asked for them or couldn’t make it} other {the # people who asked for them or couldn’t make it}}{isOver, select, true {.} other {, once the event is over.}}',
     { after, isOver, guests, asked },
   )
 }

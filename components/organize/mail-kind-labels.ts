@@ -37,7 +37,6 @@ const mailKindLabels = perLanguage(
     'role-reminder': t('Reminder of a role'),
     'event-thanks': t('Thank-you'),
     'notes-request': t('Confirm a request for notes'),
-    'notes-missed': t('Notes, after “Can’t make it”'),
     'notes-sent': t('Notes, on request'),
     'guest-message': t('Message from an organizer'),
     'event-announced': t('New event (to subscribers)'),

@@ -88,8 +88,6 @@ export type MailPayloads = {
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }
-  /** The notes for a subscriber who couldn't make it. */
-  'notes-missed': { eventId: string }
   /**
    * An organizer's message. The recipient is a guest (`rsvpId`), a subscriber (`subscriptionId`), someone chosen by a
    * tag (`tagged`), an invited person (`unanswered`), the author (`test`), or otherwise a guest of the last event.

@@ -51,7 +51,6 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'event-thanks': [],
   'notes-request': ['requested', 'address-specific'],
   'notes-sent': [],
-  'notes-missed': [],
   'guest-message': [],
   'event-announced': ['discarded-after-local-mode'],
   'moderator-chosen': [],

@@ -167,12 +167,12 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'A request for an event’s notes that you confirmed: your email address, which event, and when we sent them',
+      'A request for an event’s notes that you confirmed, or a subscriber’s “Can’t make it”, counted from the end of the event at the earliest: your email address, which event, and when we sent the notes',
     ),
     why: tLater('so we can email you the notes once they’re published'),
     seconds: notesRequestWaitDays * day,
     table: 'NotesRequest',
-    since: '"confirmedAt"',
+    since: 'greatest("confirmedAt", (SELECT e."endsAt" FROM "Event" e WHERE e."id" = "NotesRequest"."eventId"))',
     only: '"confirmedAt" IS NOT NULL',
   },
   {

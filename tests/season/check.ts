@@ -8,6 +8,7 @@ import { invitations } from '#tests/season/oracles/invitations'
 import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
 import { onePerson } from '#tests/season/oracles/one-person'
+import { sayingNo } from '#tests/season/oracles/saying-no'
 import { secrets } from '#tests/season/oracles/secrets'
 import { shownNames } from '#tests/season/oracles/shown-names'
 import { recordViews } from '#tests/season/oracles/twins'
@@ -32,7 +33,7 @@ export type Evidence = {
 
 type Oracle = (evidence: Evidence) => Iterable<Breach> | AsyncIterable<Breach>
 
-const oracles: Oracle[] = [invitations, shownNames, secrets, onePerson, agreement, offered, kept]
+const oracles: Oracle[] = [invitations, sayingNo, shownNames, secrets, onePerson, agreement, offered, kept]
 
 /**
  * Reads what the last step changed and sent, and checks it.

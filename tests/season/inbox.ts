@@ -35,7 +35,9 @@ export type Mail = {
 
 type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text' | 'requestEvent'> & {
   payload: string
+  /** The event of a message, or of requested notes. */
   messageEvent: string | null
+  afterNo: boolean
   attachments: { content: string }[]
 }
 
@@ -48,11 +50,13 @@ const seatButton = /(?<=(?:Save my seat|Ask for a seat)\W+http\S+\/invitation\/)
 export async function collectMail(world: World): Promise<[Person, Mail][]> {
   const rows = await db().$queryRaw<Row[]>`
     WITH sent AS (DELETE FROM "LocalMail" RETURNING *)
-    SELECT m."kind", s."recipient" AS "to", s."subject", s."text", s."attachments", m."payload"::text, g."eventId" AS "messageEvent",
+    SELECT m."kind", s."recipient" AS "to", s."subject", s."text", s."attachments", m."payload"::text,
+           coalesce(g."eventId", q."eventId") AS "messageEvent", q."afterNo" IS TRUE AS "afterNo",
            (SELECT "eventId" FROM "RsvpRequest" WHERE "id"::text = m."payload"->>'requestId') AS "requestEvent"
       FROM sent s JOIN "OutgoingMail" m ON m."id" = s."id"::uuid
+      LEFT JOIN "NotesRequest" q ON m."kind" = 'notes-sent' AND q."id"::text = m."payload"->>'requestId'
       LEFT JOIN "GuestMessage" g ON g."id"::text = m."payload"->>'messageId' ORDER BY s."createdAt"`
-  return rows.flatMap(({ payload, messageEvent, attachments, ...row }): [Person, Mail][] => {
+  return rows.flatMap(({ payload, messageEvent, afterNo, attachments, ...row }): [Person, Mail][] => {
     const person = world.people.find(({ name }) => row.to.startsWith(name.toLowerCase()))
     if (!person) return []
     const about = world.events.filter(
@@ -76,9 +80,7 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
       placesThen: new Map(world.events.map(({ id, place }) => [id, place])),
       entries: attachments.flatMap(({ content }) => entriesIn(content, world.time)),
       isBulk:
-        invitations.length === parts.length ||
-        row.kind === 'notes-missed' ||
-        (row.kind === 'guest-message' && !payload.includes('rsvpId')),
+        invitations.length === parts.length || afterNo || (row.kind === 'guest-message' && !payload.includes('rsvpId')),
       receivedAt: world.time,
     }
     person.inbox.push(mail)

@@ -204,7 +204,7 @@ export function checkSecrets(world: World, person: Person, events: StoredEvent[]
   }
 }
 
-const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-missed']
+const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-sent']
 
 function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))

@@ -33,6 +33,8 @@ export type Meeting = {
   accepted: Set<string>
   /** Who can't make it at the event's current start. */
   declined: Set<string>
+  /** By person: when they were promised the notes for saying no. */
+  promisedNotes: Map<string, number>
   /** Who said yes or no to “Show my name” for this event itself. */
   showsName: Map<string, boolean>
   /** The event after the step before. */
@@ -45,7 +47,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ chathamHouse: false, notesHidden: false, walkIns: 0, votes: [] },
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
-    ...{ accepted: new Set(), declined: new Set(), showsName: new Map() },
+    ...{ accepted: new Set(), declined: new Set(), promisedNotes: new Map(), showsName: new Map() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -89,10 +91,10 @@ export function choseToBeNamed({ showsName, chathamHouse }: Meeting, person: Per
   return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse)
 }
 
-/** A new start ends every “Can’t make it”. Any other change isn't sent to those people, even if they take it back later. */
+/** A new day or format ends every “Can’t make it”. Any other change isn't sent to those people, even if they take it back later. */
 function updateDeclines(world: World, before: StoredEvent, event: StoredEvent): void {
   const { declined } = meetingOf(world, event)
-  if (before.startsAt.getTime() !== event.startsAt.getTime()) declined.clear()
+  if (before.date !== event.date || before.mode !== event.mode) declined.clear()
   if (before.revision === event.revision) return
 
   for (const { id, name } of world.people) if (declined.has(name)) world.untold.set(`${event.id} ${id}`, world.time)

@@ -28,9 +28,12 @@ async function answer({ world, person, event }: Scene, action: 'decline' | 'undo
     throw new Breach('Invitations: “Can’t make it” changes no RSVP', `${person.name}, ${labelOf(event)}`)
   if (!done.ok) return done
 
-  const { declined } = meetingOf(world, event)
+  const { declined, promisedNotes } = meetingOf(world, event)
   if (action === 'decline') declined.add(person.name)
   else declined.delete(person.name)
+
+  if (action === 'undo') promisedNotes.delete(person.name)
+  else if (!person.unsubscribed) promisedNotes.set(person.name, world.time)
 
   // The answer also stops news that is still queued.
   if (action === 'decline' && !world.workerRuns) world.untold.set(`${event.id} ${person.id}`, world.time)

@@ -134,6 +134,7 @@ export const exemptFiles = {
     // Only organizers see these names.
     'lib/export/community/store-private-data.ts',
     'lib/events/changes/store-dependent-records.ts',
+    'lib/events/invitations/store-cant-make-it.ts',
     'lib/events/invitations/store-invitees.ts',
     // People with a role, and the viewer's own name.
     'lib/events/roles/store.ts',

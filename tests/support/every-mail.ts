@@ -200,12 +200,6 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   },
   'notes-request': notesRequest,
   'notes-sent': notesRequest,
-  'notes-missed': async (scene) => {
-    const { to } = await subscription(scene)
-    const eventId = scene.world.noted.id
-    await insert(scene.site, 'Invitation', { eventId, email: to, declinedAt: new Date() })
-    return [{ to, payload: { eventId } }]
-  },
   'guest-message': message,
   'event-announced': async (scene) => {
     const { to, subscriptionId } = await subscription(scene)

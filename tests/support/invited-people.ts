@@ -4,6 +4,7 @@ import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/invitations/commands'
 import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { setInvitationDeclined } from '#lib/events/rsvp/decline-invitation'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes } from '#lib/notes/editing/commands'
@@ -40,6 +41,11 @@ export async function invitationOf({ email }: Reader) {
 
 export async function decline(reader: Reader, action: 'decline' | 'undo' = 'decline') {
   return setInvitationDeclined(visitor, await invitationOf(reader), { action })
+}
+
+export async function saveSeatAndCancel(member: Actor, eventId: string) {
+  valued(await rsvpAsMember(member, eventId))
+  return cancelRsvpAsMember(member, eventId)
 }
 
 export function sendMessage(organizer: Actor, eventId: string, audience: object) {

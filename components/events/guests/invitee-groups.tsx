@@ -4,12 +4,12 @@ import type { InviteeGroup } from '#lib/events/invitations/queries'
 import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
-/** The invited people who have no RSVP, in one fold for each answer. */
+/** Who can't make it, and who hasn't answered their invitation, in one fold each. */
 export function InviteeGroups({ groups }: { groups: readonly InviteeGroup[] }): ReactNode {
   if (groups.length === 0) return null
 
   return (
-    <Section title={t('Also invited')} className="mt-12">
+    <Section title={t('Other answers')} className="mt-12">
       {groups.map(({ answer, count, people }) => (
         <details key={answer} className="fold">
           <summary>

@@ -4,13 +4,7 @@ import { t } from '#lib/translation/t'
 
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
   if (announcement.state === 'closed') return announcement.reason
-  if (announcement.state === 'sent') {
-    if (!announcement.finished) return t('We’re emailing subscribers about this event now.')
-    if (announcement.mailed === 0) return t('This site hasn’t emailed anyone about this event.')
-    return t('This event was emailed to {count, plural, one {# subscriber} other {# subscribers}}.', {
-      count: announcement.mailed,
-    })
-  }
+  if (announcement.state === 'sent') return sentStatusText(announcement)
   if (announcement.held) return t('The invitation is on hold. It won’t go out by itself.')
   if (announcement.recipients === 0) return t('There’s no one to email yet.')
   if (!announcement.sendsAt) return t('Not announced yet.')
@@ -18,6 +12,26 @@ export function announcementStatusText(announcement: AnnouncementState, timeZone
     ? t('We’ll invite subscribers on {day}.', { day: formatDay(announcement.sendsAt, timeZone) })
     : t('We’ll invite subscribers in a few minutes.')
 }
+
+export function sentStatusText({ finished, mailed, waiting, failed }: AnnouncementState & { state: 'sent' }): string {
+  if (!finished) return t('We’re emailing subscribers now.')
+  if (mailed === 0) return t('This site hasn’t emailed anyone about this event.')
+
+  const sent = mailed - waiting - failed
+  return [
+    sent > 0 && t('Emailed to {count, plural, one {# subscriber} other {# subscribers}}.', { count: sent }),
+    waiting > 0 &&
+      t('{count, plural, one {# invitation is} other {# invitations are}} still waiting to be sent.', {
+        count: waiting,
+      }),
+    failed > 0 && t('{count, plural, one {# invitation} other {# invitations}} couldn’t be sent.', { count: failed }),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+export const inviteMoreLabel = (count: number): string =>
+  t('Invite {count, plural, one {# more subscriber} other {# more subscribers}}', { count })
 
 export const sendTopicsLabel = (count: number): string =>
   t('Send the topics to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered', { count })

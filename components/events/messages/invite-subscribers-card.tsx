@@ -52,9 +52,7 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
-            {late
-              ? t('Send to {count, plural, one {# new subscriber} other {# new subscribers}}', { count: recipients })
-              : t('Send to {count, plural, one {# subscriber} other {# subscribers}}', { count: recipients })}
+            {t('Send to {count, plural, one {# subscriber} other {# subscribers}}', { count: recipients })}
           </SubmitButton>
         ) : null}
       </div>

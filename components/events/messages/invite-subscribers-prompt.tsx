@@ -5,6 +5,7 @@ import { formatMonthAndDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/invitations/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { inviteMoreLabel, sentStatusText } from './announcement-texts.ts'
 
 type Props = {
   eventId: string
@@ -35,18 +36,12 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
       </div>
     )
   const statusText =
-    announcement?.state !== 'sent'
-      ? t('There are no subscribers to invite.')
-      : announcement.finished
-        ? t('Emailed to {count, plural, one {# subscriber} other {# subscribers}}.', { count: announcement.mailed })
-        : t('We’re emailing subscribers now.')
+    announcement?.state === 'sent' ? sentStatusText(announcement) : t('There are no subscribers to invite.')
   return (
     <>
       {children}
       {announcement?.state === 'sent' && announcement.late > 0 ? (
-        <TextLink href={paths.organizeAnnounce(eventId)}>
-          {t('Invite {count, plural, one {# new subscriber} other {# new subscribers}}', { count: announcement.late })}
-        </TextLink>
+        <TextLink href={paths.organizeAnnounce(eventId)}>{inviteMoreLabel(announcement.late)}</TextLink>
       ) : null}
       {announcement ? (
         <p className="text-fine text-muted">

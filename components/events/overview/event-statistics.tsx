@@ -58,7 +58,7 @@ export function EventStatistics({ event, past, invitees, topics, ratings }: Prop
 }
 
 function answerStatisticsOf(invitees: Props['invitees']): Figure[] {
-  if (!invitees?.invited) return []
+  if (!invitees || invitees.invited + invitees.declined === 0) return []
 
   return [
     [t('can’t make it'), invitees.declined],

@@ -19,7 +19,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   announce: (_, id) => [t('Invite subscribers'), paths.organizeAnnounce(id)],
   notes: (_, id) => [t('Publish the notes'), paths.organizeNotes(id)],
   'send-notes': (count, id) => [
-    t('Email the notes to {count, plural, one {# who asked} other {# who asked}}', { count }),
+    t('Email the notes to {count, plural, one {# person} other {# people}}', { count }),
     paths.organizeNotes(id),
   ],
   'send-topics': (count, id) => [sendTopicsLabel(count), paths.organizeSendTopics(id)],

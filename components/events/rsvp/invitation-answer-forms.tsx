@@ -16,7 +16,7 @@ type Props = { token: string; invitation: InvitationView; draft: Draft | null }
 /** What an invited person without an RSVP can answer. */
 export function InvitationAnswerForms(props: Props): ReactNode {
   const { declined, forwarded } = props.invitation
-  if (declined) return <UndoDeclineForm token={props.token} getsNotes={declined.getsNotes} />
+  if (declined) return <UndoDeclineForm token={props.token} {...declined} />
 
   return (
     <>
@@ -65,14 +65,23 @@ function DeclineForm({ token, invitation: { event } }: Props): ReactNode {
   )
 }
 
-function UndoDeclineForm({ token, getsNotes }: { token: string; getsNotes: boolean }): ReactNode {
+function UndoDeclineForm({
+  token,
+  getsNotes,
+  hasRole,
+}: {
+  token: string
+  getsNotes: boolean
+  hasRole: boolean
+}): ReactNode {
   return (
     <form method="post" action={paths.api.declineInvitation(token)} className="grid gap-4">
       <input type="hidden" name="action" value="undo" />
       <Notice title={t('You can’t make it. Thanks for telling us.')}>
-        {getsNotes
-          ? t('We’ll email you the notes, and nothing else about this date.')
-          : t('We won’t email you about this date again.')}
+        {getsNotes ? `${t('We’ll email you the notes.')} ` : ''}
+        {hasRole
+          ? t('You have a role at this event, so you still get its emails.')
+          : t('You’ll get no other email about this event, unless its day or format changes.')}
       </Notice>
       <SubmitButton variant="secondary" wide>
         {t('Change my answer')}

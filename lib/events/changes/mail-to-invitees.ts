@@ -41,7 +41,7 @@ type InviteeParts = {
 /** The RSVP button and footer of an email to an invited person. Null if they weren't invited, or have answered. */
 export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
   const [invitee] = await listInviteesWithoutRsvp(db(), event.id, to)
-  if (!invitee || invitee.hasDeclined) return null
+  if (!invitee || invitee.getsNoEmails) return null
   if (invitee.askedFrom !== null)
     return {
       button: reviewRsvpRequestButton(event, invitee),

@@ -19,7 +19,7 @@ export type InviteeWithoutRsvp = {
   name: string | null
   askedFrom: string | null
   isSubscriber: boolean
-  hasDeclined: boolean
+  getsNoEmails: boolean
 }
 
 /**

@@ -57,7 +57,7 @@ export type Consequences = {
   seats: SeatChanges
   /** Whether the event is postponed after people arrived, which resets its attendance. */
   clearsAttendance: boolean
-  /** Whether every “Can’t make it” lapses, because it was about another start. */
+  /** Whether every “Can’t make it” lapses, because it was about another day or format. */
   clearsDeclines: boolean
   /** Whether the change publishes or restores an upcoming event. The regulars of its series then get their seats. */
   becomesOpen: boolean
@@ -106,7 +106,8 @@ export function eventAsGuestsLastSawIt(event: EventVersion): NotifiedFields {
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
 
-const hasNewStart = (before: EventVersion, after: EventVersion): boolean => +before.startsAt !== +after.startsAt
+const hasNewDayOrFormat = (before: EventVersion, after: EventVersion): boolean =>
+  before.date !== after.date || before.mode !== after.mode
 
 /** The kind of change that emails and webhooks report. */
 type ChangeKind = 'published' | 'changed' | 'cancelled' | 'restored'
@@ -132,7 +133,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const isUpcoming = after.status === 'published' && now < after.overAt
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
-  const isMoved = hasNewStart(before, after)
+  const isMoved = +before.startsAt !== +after.startsAt
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]
@@ -157,7 +158,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     ...notified,
     seats,
     clearsAttendance,
-    clearsDeclines: isMoved,
+    clearsDeclines: hasNewDayOrFormat(before, after),
     becomesOpen: opens,
     reminders:
       isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
@@ -196,7 +197,7 @@ function changeMailsAndInviteesOf(
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
   const invited = situation.invited.filter(
-    ({ email, hasDeclined }) => !covered.has(email) && (!hasDeclined || hasNewStart(before, after)),
+    ({ email, getsNoEmails }) => !covered.has(email) && (!getsNoEmails || hasNewDayOrFormat(before, after)),
   )
   // Invitees don't get the organizer's note: it is written for guests, and may contain a door code.
   const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }

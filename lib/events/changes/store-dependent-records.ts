@@ -49,10 +49,10 @@ export async function readDependentRecordKinds(
 export async function listInviteesWithoutRsvp(tx: Tx, eventId: string, only?: string): Promise<InviteeWithoutRsvp[]> {
   const event = Prisma.sql`${eventId}::uuid`
   return tx.$queryRaw`
-    SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom", i."isSubscriber", i."hasDeclined"
+    SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom", i."isSubscriber", i."getsNoEmails"
       FROM (
         SELECT DISTINCT ON ("email") * FROM (
-          SELECT v."id", v."email", v."name", NULL AS "askedFrom", v."isSubscriber", v."answer" = 'declined' AS "hasDeclined"
+          SELECT v."id", v."email", v."name", NULL AS "askedFrom", v."isSubscriber", v."getsNoEmails"
             FROM ${inviteesSql(eventId)} v
           UNION ALL
           SELECT q."id", q."email", q."name", m."payload"->>'source', false, false

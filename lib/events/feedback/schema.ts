@@ -35,8 +35,8 @@ const dayMs = 86_400_000
 export const thanksWindowMs = 30 * dayMs
 
 /**
- * How many people still wait for the email with the notes: `guests`, and others who `asked` for the notes. `isQueued`
- * is true if that email is already scheduled.
+ * How many people still wait for the email with the notes: `guests`, and others who `asked` for the notes, also by
+ * saying no. `isQueued` is true if that email is already scheduled.
  */
 export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
 

@@ -5,13 +5,14 @@ import { type PendingThanks, thanksWindowMs } from './schema.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
-// SQL for the guests who are still due a thank-you email: they had a seat, or attended without one.
+// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, or attended without one.
+const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended}) AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
+  AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${thanksWindow}
+  AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
+
 const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
-   WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestAttended})
-     AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
-     AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${thanksWindow}
-     AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
+   WHERE r."eventId" = ${eventId}::uuid AND ${isDueThanks}`
 
 /**
  * Marks up to `limit` guests as thanked by email, and returns them. It waits for locked rows instead of skipping them,
@@ -37,9 +38,19 @@ export async function countUnthankedGuests(eventId: string): Promise<number> {
   return rows[0]?.count ?? 0
 }
 
-/** SQL for how many people have requested the notes of event `e` and not yet received them. */
+/** SQL: whether request `q` is still due its email. An address gets an event's notes once, by a request or in a thank-you. */
+export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
+  AND (NOT q."afterNo" OR EXISTS (SELECT FROM "Subscription" s WHERE s."email" = q."email" AND s."endedAt" IS NULL))
+  AND NOT EXISTS (SELECT FROM "NotesRequest" sent
+    WHERE sent."eventId" = q."eventId" AND sent."email" = q."email" AND sent."sentAt" IS NOT NULL)
+  AND NOT EXISTS (SELECT FROM "Person" p LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId"
+    WHERE p."email" = q."email" AND (p."removedAt" IS NOT NULL OR r."thankedAt" IS NOT NULL))`
+
+/** SQL for how many people wait for the requested notes of event `e`, without those who get them in a thank-you. */
 export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q
-  WHERE q."eventId" = e."id" AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL)`
+  WHERE q."eventId" = e."id" AND ${isDueRequestedNotes} AND NOT EXISTS (
+    SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = e."id"
+     WHERE p."email" = q."email" AND ${isDueThanks}))`
 
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`

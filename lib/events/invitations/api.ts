@@ -14,7 +14,7 @@ export const readAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many newer subscribers haven’t got it, such as imported ones. `topics` stands for the topics in the email: send it back to include them.',
+    'Returns the email that announces an event to subscribers, and whether it was sent. `recipients` is how many people it would go to, `sendsAt` when it goes out by itself, and `late` how many subscribers haven’t got it, such as imported ones, or those whose email was dropped. `topics` stands for the topics in the email: send it back to include them.',
   byToken: true,
   params: eventParams,
   answers: {
@@ -31,11 +31,15 @@ export const readAnnouncement = operation({
           state: z.literal('sent'),
           at: z.iso.datetime(),
           mailed: count,
+          waiting: count,
+          failed: count,
           finished: z.boolean(),
           late: count,
           ...preview,
         })
-        .describe('The announcement was sent. `mailed` keeps growing until `finished` is true.'),
+        .describe(
+          'The announcement was sent. `mailed` counts its emails, and keeps growing until `finished` is true. Of those, `waiting` haven’t left yet, and `failed` were refused.',
+        ),
       z
         .strictObject({ state: z.literal('closed'), reason: z.string(), ...preview })
         .describe('The announcement can’t be sent, because the event is a draft, canceled or over.'),
@@ -49,7 +53,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites newer subscribers who haven’t got it. `note`, in Markdown, opens the email. It shows only topics from published notes, and those of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites subscribers who haven’t got it. `note`, in Markdown, opens the email. It shows only topics from published notes, and those of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
   byToken: true,
   params: eventParams,
   body: announcementBody,

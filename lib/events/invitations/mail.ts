@@ -20,12 +20,12 @@ import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { hasUnsubscribed } from '#lib/people/subscriptions/store'
+import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { checkMayAnnounceEvent, takesNewRsvps } from './rules.ts'
-import { shouldReceiveAnnouncement } from './store.ts'
-import { hasDeclined, type Recipient, recordInvitation } from './store-invitees.ts'
+import { findAnnouncement, markNotAnnounced, shouldReceiveAnnouncement } from './store.ts'
+import { type Recipient, recordInvitation } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
 
 const rsvpButtonLabel = (event: Event) => (event.approves ? t('Ask for a seat') : t('Save my seat'))
@@ -43,12 +43,15 @@ export function declineLine(event: Event, recipient: Recipient | null): MailBloc
 }
 
 /**
- * Records that a guest of an earlier event is invited, and returns their RSVP button. They need not be a subscriber. Null
- * if they have answered or unsubscribed, or RSVPs are closed.
+ * Records that a guest of an earlier event is invited, and returns their RSVP button. Null unless they are a subscriber who
+ * hasn't answered, RSVPs are open, and the event's invitation isn't on hold.
  */
 export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
-  if (!takesNewRsvps(event, new Date()) || (await hasUnsubscribed(tx, guest.email))) return null
-  if ((await findRsvp(tx, event.id, guest.id)) || (await hasDeclined(tx, event.id, guest.email))) return null
+  const isOnHold = event.inviteHeld && !(await findAnnouncement(event.id))
+  if (isOnHold || !takesNewRsvps(event, new Date())) return null
+
+  const id = await findActiveSubscriptionId(tx, guest.email)
+  if (!id || !(await shouldReceiveAnnouncement(event.id, { id, email: guest.email }))) return null
 
   await recordInvitation(tx, event.id, guest)
   return rsvpButton(event, guest)
@@ -142,10 +145,12 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
-    if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
-
     const recipient = subscriptionId ? { id: subscriptionId, email: to } : null
-    if (recipient && !(await shouldReceiveAnnouncement(eventId, recipient))) return null
+    const isWanted = !recipient || (await shouldReceiveAnnouncement(eventId, recipient))
+    if (!event || !checkMayAnnounceEvent(event, new Date()).ok || !isWanted) {
+      if (recipient) await markNotAnnounced(eventId, to)
+      return null
+    }
 
     const { blocks, lastTime } = await readMailTopics(event, teaser)
     const content = [...blocks, ...lastTime]

@@ -11,15 +11,21 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { announcementMail } from './mail.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
-import { countAnnouncementRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
-import { countInvitees, type Invitee, type InviteeCounts, listInvitees } from './store-invitees.ts'
+import {
+  countAnnouncementRecipients,
+  countUnsentAnnouncementMails,
+  findAnnouncement,
+  listUnannouncedEvents,
+  type UnsentCounts,
+} from './store.ts'
+import { type Answer, countInvitees, type Invitee, type InviteeCounts, listByAnswer } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
 
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
   | { state: 'open'; recipients: number; sendsAt?: Date | undefined; held?: true }
-  /** The event was announced. `mailed` counts the emails so far; `late`, the subscribers who can still be invited. */
-  | { state: 'sent'; at: Date; mailed: number; finished: boolean; late: number }
+  /** The event was announced. `mailed` counts the emails so far, also unsent ones; `late`, the subscribers who can still be invited. */
+  | ({ state: 'sent'; at: Date; mailed: number; finished: boolean; late: number } & UnsentCounts)
   /** The event cannot be announced, because it is a draft, canceled or over. */
   | { state: 'closed'; reason: string }
 
@@ -34,7 +40,15 @@ export async function getAnnouncementState(
   const recipients = possible.ok ? await countAnnouncementRecipients(db(), event.id) : 0
   if (sent) {
     const finished = sent.finishedAt !== null
-    return { state: 'sent', at: sent.createdAt, mailed: sent.mailed, finished, late: finished ? recipients : 0 }
+    const unsent = await countUnsentAnnouncementMails(event.id)
+    return {
+      state: 'sent',
+      at: sent.createdAt,
+      mailed: sent.mailed,
+      ...unsent,
+      finished,
+      late: finished ? recipients : 0,
+    }
   }
   if (!possible.ok) return { state: 'closed', reason: possible.failure.message }
   const [waiting] = await listUnannouncedEvents(db(), { eventId: event.id })
@@ -71,7 +85,7 @@ export async function getTopicsToAccept(actor: Actor, id: string, teaser: TopicT
   return newTitles.length > 0 ? { newTitles, hashes } : null
 }
 
-/** How many people were invited, and what those without an RSVP said. Null for everyone but organizers. */
+/** How many people were invited, how many can't make it, and how many haven't answered. Null for everyone but organizers. */
 export async function getInviteeCounts(actor: Actor, eventId: string): Promise<InviteeCounts | null> {
   return mayEditEvents(actor) ? countInvitees(db(), eventId) : null
 }
@@ -80,7 +94,7 @@ const maxListedInvitees = 200
 
 /** `people` has only the first of a large group. */
 export type InviteeGroup = {
-  answer: 'declined' | 'unanswered'
+  answer: Answer
   count: number
   people: Pick<Invitee, 'name' | 'email'>[]
 }
@@ -95,7 +109,7 @@ export async function getInviteeGroups(actor: Actor, eventId: string): Promise<I
     answers.map(async (answer) => ({
       answer,
       count: counts[answer],
-      people: await listInvitees(db(), eventId, answer, maxListedInvitees),
+      people: await listByAnswer(db(), eventId, answer, maxListedInvitees),
     })),
   )
 }

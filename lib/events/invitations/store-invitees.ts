@@ -1,26 +1,42 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { eventOrganizersSql } from '#lib/events/roles/store-organizers'
+import { cantMakeItSql } from './store-cant-make-it.ts'
 
-// The table `Invitation`: who was invited to an event, and who can't make it.
+// The table `Invitation`: who was invited to an event, and what they answered.
 
-/** Who gets an invitation. `id` is a subscription's id, or a person's id for someone who need not be a subscriber. */
+/** Who gets an invitation. `id` is a subscription's id, or a person's id. */
 export type Recipient = { id: string; email: string }
 
-export type InvitationAnswer = 'rsvp' | 'declined' | 'unanswered'
-export type Invitee = Recipient & { name: string | null; isSubscriber: boolean; answer: InvitationAnswer }
+export type Invitee = Recipient & {
+  name: string | null
+  /** False for a guest whom a thank-you of release 0.6.0 invited. They hear of changes, and are asked for no answer. */
+  isSubscriber: boolean
+  hasRole: boolean
+  isUnanswered: boolean
+  /** Whether they pressed “Can’t make it”, which promises that. An RSVP or a role overrides it. */
+  getsNoEmails: boolean
+}
 
-/**
- * SQL for an event's invited people, as rows of `Invitee`. It leaves out those who have unsubscribed or were blocked since.
- * A canceled RSVP is an answer too.
- */
+/** SQL for the addresses of an event's organizers, moderators and other people with a role. */
+const roleHoldersSql = (eventId: string | null) => Prisma.sql`(
+  SELECT "email" FROM ${eventOrganizersSql} g WHERE "eventId" = ${eventId}::uuid
+  UNION SELECT "email" FROM "ModeratorInvitation" WHERE "eventId" = ${eventId}::uuid
+  UNION SELECT "email" FROM "Person" WHERE "id" IN (
+    SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid
+    UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid))`
+
+/** SQL for an event's invited people, as rows of `Invitee`. It leaves out those who have unsubscribed or were blocked since. */
 export const inviteesSql = (eventId: string | null): Prisma.Sql => Prisma.sql`(
   SELECT coalesce(s."id", p."id") AS "id", i."email", coalesce(nullif(p."name", ''), nullif(s."name", '')) AS "name",
-         s."id" IS NOT NULL AS "isSubscriber",
-         CASE WHEN r."id" IS NOT NULL THEN 'rsvp' WHEN i."declinedAt" IS NOT NULL THEN 'declined' ELSE 'unanswered' END AS "answer"
+         s."id" IS NOT NULL AS "isSubscriber", h."email" IS NOT NULL AS "hasRole",
+         r."id" IS NULL AND h."email" IS NULL AND i."declinedAt" IS NULL AND s."id" IS NOT NULL AS "isUnanswered",
+         r."id" IS NULL AND h."email" IS NULL AND i."declinedAt" IS NOT NULL AS "getsNoEmails"
     FROM "Invitation" i
     LEFT JOIN "Subscription" s ON s."email" = i."email"
     LEFT JOIN "Person" p ON p."email" = i."email"
     LEFT JOIN "Rsvp" r ON r."eventId" = i."eventId" AND r."personId" = p."id"
+    LEFT JOIN ${roleHoldersSql(eventId)} h ON h."email" = i."email"
    WHERE i."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
      AND CASE WHEN s."id" IS NULL THEN p."id" IS NOT NULL AND NOT has_unsubscribed(i."email") ELSE s."endedAt" IS NULL END)`
 
@@ -29,19 +45,30 @@ export async function findInvitee(tx: Tx, eventId: string, email: string): Promi
   return invitee ?? null
 }
 
-export function listInvitees(tx: Tx, eventId: string, answer: InvitationAnswer, limit: number): Promise<Invitee[]> {
-  return tx.$queryRaw`
-    SELECT * FROM ${inviteesSql(eventId)} v WHERE v."answer" = ${answer} ORDER BY v."name", v."email" LIMIT ${limit}`
+export type Answer = 'declined' | 'unanswered'
+
+/** SQL for the names and addresses of those who can't make it, or who haven't answered. */
+const groupSql = (eventId: string, answer: Answer) =>
+  answer === 'declined'
+    ? Prisma.sql`(SELECT "name", "email" FROM ${cantMakeItSql} c WHERE "eventId" = ${eventId}::uuid)`
+    : Prisma.sql`(SELECT "name", "email" FROM ${inviteesSql(eventId)} v WHERE "isUnanswered")`
+
+export function listByAnswer(
+  tx: Tx,
+  eventId: string,
+  answer: Answer,
+  limit: number,
+): Promise<Pick<Invitee, 'name' | 'email'>[]> {
+  return tx.$queryRaw`SELECT * FROM ${groupSql(eventId, answer)} g ORDER BY "name", "email" LIMIT ${limit}`
 }
 
-export type InviteeCounts = { invited: number; declined: number; unanswered: number }
+export type InviteeCounts = Record<'invited' | Answer, number>
 
 export async function countInvitees(tx: Tx, eventId: string): Promise<InviteeCounts> {
   const [counts] = await tx.$queryRaw<[InviteeCounts]>`
     SELECT (SELECT count(*)::int FROM "Invitation" WHERE "eventId" = ${eventId}::uuid) AS "invited",
-           count(*) FILTER (WHERE v."answer" = 'declined')::int AS "declined",
-           count(*) FILTER (WHERE v."answer" = 'unanswered')::int AS "unanswered"
-      FROM ${inviteesSql(eventId)} v`
+           (SELECT count(*)::int FROM ${groupSql(eventId, 'declined')} g) AS "declined",
+           (SELECT count(*)::int FROM ${groupSql(eventId, 'unanswered')} g) AS "unanswered"`
   return counts
 }
 
@@ -52,17 +79,4 @@ export async function recordInvitation(tx: Tx, eventId: string, { id, email }: R
      WHERE EXISTS (SELECT FROM "Person" WHERE "id" = ${id}::uuid AND "email" = ${email} FOR KEY SHARE)
         OR EXISTS (SELECT FROM "Subscription" WHERE "id" = ${id}::uuid AND "email" = ${email} FOR KEY SHARE)
     ON CONFLICT DO NOTHING`
-}
-
-/** Whether someone pressed “Can’t make it”. They may have an RSVP by now. */
-export async function hasDeclined(tx: Tx, eventId: string, email: string): Promise<boolean> {
-  return (await tx.invitation.count({ where: { eventId, email, declinedAt: { not: null } } })) > 0
-}
-
-export async function saveDeclinedAt(tx: Tx, eventId: string, email: string, declinedAt: Date | null): Promise<void> {
-  await tx.invitation.updateMany({ where: { eventId, email }, data: { declinedAt } })
-}
-
-export async function clearDeclines(tx: Tx, eventId: string): Promise<void> {
-  await tx.invitation.updateMany({ where: { eventId, declinedAt: { not: null } }, data: { declinedAt: null } })
 }

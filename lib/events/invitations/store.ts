@@ -1,4 +1,4 @@
-import { db, type Tx } from '#lib/db/client'
+import { db, type Tx, transaction } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import type { Recipient } from './store-invitees.ts'
@@ -54,6 +54,32 @@ function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Reci
       -- For release 0.5.0: see the column in the schema.
       copied AS (UPDATE "Subscription" SET "invitedTo" = "invitedTo" || ${eventId}::uuid WHERE "id" IN (SELECT "id" FROM batch))
     SELECT * FROM batch ORDER BY "id"`
+}
+
+/** Takes back that someone got the announcement, so that it can be sent to them again. Idempotent. */
+export function markNotAnnounced(eventId: string, email: string): Promise<void> {
+  return transaction(async (tx) => {
+    await lockAnnouncement(tx, eventId)
+    const { count } = await tx.invitation.updateMany({
+      where: { eventId, email, announced: true },
+      data: { announced: false },
+    })
+    if (count === 0) return
+
+    await tx.announcement.updateMany({ where: { eventId }, data: { mailed: { decrement: 1 } } })
+    await tx.$executeRaw`UPDATE "Subscription" SET "invitedTo" = array_remove("invitedTo", ${eventId}::uuid) WHERE "email" = ${email}`
+  })
+}
+
+/** The emails of an announcement that are still `waiting` to be sent, and those that have `failed` for good. */
+export type UnsentCounts = { waiting: number; failed: number }
+
+export async function countUnsentAnnouncementMails(eventId: string): Promise<UnsentCounts> {
+  const [counts] = await db().$queryRaw<[UnsentCounts]>`
+    SELECT count(*) FILTER (WHERE "failedAt" IS NULL)::int AS "waiting", count("failedAt")::int AS "failed" FROM "OutgoingMail"
+     WHERE "kind" = 'event-announced' AND "sentAt" IS NULL AND "droppedAt" IS NULL
+       AND "payload"->>'eventId' = ${eventId} AND "payload" ? 'subscriptionId'`
+  return counts
 }
 
 const rsvpsCloseAt = Prisma.sql`(e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`

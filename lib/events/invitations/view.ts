@@ -14,7 +14,7 @@ export type InvitationView = {
   /** Whether “Show my name” starts checked. */
   named: boolean
   /** Set if they said that they can't make it, and have no RSVP. */
-  declined: { getsNotes: boolean } | null
+  declined: { getsNotes: boolean; hasRole: boolean } | null
   /** The message that says why RSVPs are no longer possible; null while they are. */
   closed: string | null
 }

@@ -65,8 +65,8 @@ async function readPersonalizedMailParts(
   if (rsvpId) return readGuestParts(rsvpId, to)
 
   const invitee = event && (await findInvitee(db(), event.id, to))
-  if (invitee?.answer === 'declined') return null
-  if (invitee?.answer === 'unanswered') return readInviteeParts(invitee)
+  if (invitee?.getsNoEmails) return null
+  if (invitee?.isUnanswered) return readInviteeParts(invitee)
   if (unanswered) return null
 
   return subscriptionId ? readSubscriberParts({ id: subscriptionId, email: to }, event) : readMemberParts(to, tagged)

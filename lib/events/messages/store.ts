@@ -58,12 +58,12 @@ const audienceSql = (eventId: string | null, audience: readonly string[]) => Pri
    SELECT s."email", NULL, s."id", 'subscriber' FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL
    UNION ALL
    SELECT v."email", NULL, NULL, 'unanswered' FROM ${inviteesSql(eventId)} v
-    WHERE 'unanswered' = ANY(${audience}) AND v."answer" = 'unanswered')`
+    WHERE 'unanswered' = ANY(${audience}) AND v."isUnanswered")`
 
-// SQL for a message's recipients: its audience without those who can't make it.
+// SQL for a message's recipients: its audience without those who were promised no emails.
 const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT * FROM ${audienceSql(eventId, audience)} chosen
-    WHERE chosen."email" NOT IN (SELECT v."email" FROM ${inviteesSql(eventId)} v WHERE v."answer" = 'declined')) a`
+    WHERE chosen."email" NOT IN (SELECT v."email" FROM ${inviteesSql(eventId)} v WHERE v."getsNoEmails")) a`
 
 /** How many people a message would go to. No one is counted twice. */
 export async function countMessageRecipients(

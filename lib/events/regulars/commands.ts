@@ -1,10 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
-import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { hasDeclined } from '#lib/events/invitations/store-invitees'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { noSuchSeries } from '#lib/events/rules'
 import { seatOrWaitlistGuest } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
-import { findRsvp } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -14,8 +12,8 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import * as store from './store.ts'
 
 /**
- * Makes the actor a regular of a series, or ends that; existing RSVPs stay either way. A regular is automatically
- * RSVP’d to the series' upcoming events, including those that are already published. Idempotent.
+ * Makes the actor a regular of a series, or ends that, which keeps their RSVPs. A regular is automatically RSVP’d
+ * to the series' upcoming events, including those that are already published, or that they had said no to. Idempotent.
  */
 export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -68,11 +66,11 @@ export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void
 }
 
 /**
- * The job `seat-regulars`: seats or waitlists each regular who hasn't answered. It commits after each person, so it can
+ * The job `seat-regulars`: seats or waitlists each regular who needs an RSVP. It commits after each person, so it can
  * resume if interrupted. Their emails wait for the event's invitation, unless it is the series' next one.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
-  for (const personId of await store.listRegularsWithoutRsvp(eventId)) await seatRegular(eventId, personId)
+  for (const personId of await store.listRegularsToSeat(db(), eventId)) await seatRegular(eventId, personId)
 }
 
 async function seatRegular(eventId: string, personId: string): Promise<void> {
@@ -81,13 +79,12 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const seats = person?.removedAt === null ? await lockSeats(tx, eventId) : null
     const seriesId = seats?.event.seriesId
     if (!person || !seats || !seriesId || seats.now >= seats.event.startsAt) return
-    if (!(await store.isRegular(tx, seriesId, personId)) || (await findRsvp(tx, eventId, personId))) return
-    if (await hasDeclined(tx, eventId, person.email)) return
+    if ((await store.listRegularsToSeat(tx, eventId, personId)).length === 0) return
 
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A refusal needs no handling here: it only means that the event no longer takes RSVPs.
     const done = await seatOrWaitlistGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
-    if (done.ok) await store.copyTimeZoneFromLatestRsvp(tx, done.value.rsvpId, personId)
+    if (done.ok) await store.completeRegularsRsvp(tx, done.value.rsvpId, seats.now)
   })
 }

@@ -1,5 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { guestStateSql } from '#lib/events/store-guest-state-sql'
 
 /** Makes a person a regular of a series. Returns false if they already were one. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string, now: Date): Promise<boolean> {
@@ -33,21 +35,28 @@ export async function listUpcomingEventIds(tx: Tx, seriesId: string, now: Date):
   return (await tx.event.findMany({ where, select: { id: true }, orderBy: { startsAt: 'asc' } })).map(({ id }) => id)
 }
 
-/** The regulars of an event's series who have no RSVP to it, not even a canceled one. Longest-standing first. */
-export async function listRegularsWithoutRsvp(eventId: string): Promise<string[]> {
-  const rows = await db().$queryRaw<{ personId: string }[]>`
+/**
+ * The regulars of an event's series who have no RSVP to it, or canceled theirs before they became regulars. Longest-standing
+ * first. `only` limits the result to one person.
+ */
+export async function listRegularsToSeat(tx: Tx, eventId: string, only?: string): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ personId: string }[]>`
     SELECT g."personId" FROM "SeriesRegular" g JOIN "Event" e ON e."seriesId" = g."seriesId"
-     WHERE e."id" = ${eventId}::uuid
-       AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = g."personId")
+      LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = g."personId"
+     WHERE e."id" = ${eventId}::uuid ${only ? Prisma.sql`AND g."personId" = ${only}::uuid` : Prisma.empty}
+       AND (r."id" IS NULL OR ${guestStateSql('r')} = 'cancelled' AND r."cancelledAt" < g."createdAt")
      ORDER BY g."createdAt", g."personId"`
   return rows.map(({ personId }) => personId)
 }
 
-/** Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. */
-export async function copyTimeZoneFromLatestRsvp(tx: Tx, rsvpId: string, personId: string): Promise<void> {
+/**
+ * Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. It also dates an RSVP
+ * that had been canceled anew, because undoing the booking gives back the RSVPs since then.
+ */
+export async function completeRegularsRsvp(tx: Tx, rsvpId: string, now: Date): Promise<void> {
   await tx.$executeRaw`
-    UPDATE "Rsvp" r SET "timeZone" = (
-      SELECT o."timeZone" FROM "Rsvp" o WHERE o."personId" = ${personId}::uuid AND o."timeZone" IS NOT NULL
+    UPDATE "Rsvp" r SET "createdAt" = ${now}, "timeZone" = (
+      SELECT o."timeZone" FROM "Rsvp" o WHERE o."personId" = r."personId" AND o."timeZone" IS NOT NULL
        ORDER BY o."createdAt" DESC LIMIT 1)
      WHERE r."id" = ${rsvpId}::uuid`
 }

@@ -5,7 +5,8 @@ import { db, type Tx } from '#lib/db/client'
 import { linkRsvpToParticipant } from '#lib/events/attendance/store'
 import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
 import type { InvitationInput } from '#lib/events/invitations/schema'
-import { hasDeclined } from '#lib/events/invitations/store-invitees'
+import { getsNotesAfterNo, hasDeclined } from '#lib/events/invitations/store-cant-make-it'
+import { findInvitee } from '#lib/events/invitations/store-invitees'
 import type { InvitationView, RememberedSeat } from '#lib/events/invitations/view'
 import { readEventById } from '#lib/events/lists/store'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
@@ -17,7 +18,6 @@ import { makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/person/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/person/store'
-import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { rsvpAsMember } from './commands.ts'
@@ -79,7 +79,8 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
 async function readDecline({ eventId, email }: Invited): Promise<InvitationView['declined']> {
   if (!(await hasDeclined(db(), eventId, email))) return null
 
-  return { getsNotes: (await findActiveSubscriptionId(db(), email)) !== null }
+  const invitee = await findInvitee(db(), eventId, email)
+  return { getsNotes: await getsNotesAfterNo(db(), eventId, email), hasRole: invitee?.hasRole ?? false }
 }
 
 async function readInviteeRsvpState(

@@ -1,5 +1,7 @@
 import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/calendar/queries'
+import { getsNotesAfterNo } from '#lib/events/invitations/store-cant-make-it'
 import {
   calendarInvitationMail,
   type ExtraQuestions,
@@ -143,9 +145,10 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const isDeclined = guestState(rsvp, rsvp.person) === 'declined'
     const subject = isDeclined ? t('RSVP declined') : t('RSVP canceled')
     const reasonNote = reason ? [{ text: reason }] : []
+    const notesNote = (await getsNotesAfterNo(db(), event.id, to)) ? [{ text: t('We’ll email you the notes.') }] : []
     const blocks = byDesk
       ? [{ text: organizerCancellationText(isDeclined) }, ...reasonNote, ...roleNote, about, upcomingEventsButton()]
-      : [{ text: ownCancellationText({ expired, waited }) }, ...roleNote, about, undoButton(rsvp, waited)]
+      : [{ text: ownCancellationText({ expired, waited }) }, ...roleNote, ...notesNote, about, undoButton(rsvp, waited)]
 
     const mail = renderMail(eventMailSubjectOf(subject, event), site, blocks, rsvpFooterReason(rsvp))
     return withCalendarCancellation(mail, rsvp, sequence, site.name)

@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
+import { getsNotesAfterNo } from '#lib/events/invitations/store-cant-make-it'
 import { rolesToRestore } from '#lib/events/roles/store'
 import { statusAfterUndo } from '#lib/events/seats-and-waitlist/rules'
 import { readSeats } from '#lib/events/seats-and-waitlist/store'
@@ -16,8 +17,11 @@ export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | nu
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
   const seat = statusAfterUndo(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
+  const { email } = await db().person.findUniqueOrThrow({ where: { id: rsvp.personId } })
+  const getsNotes = await getsNotesAfterNo(db(), rsvp.eventId, email)
+
   // Leave out the moderator role: undo makes the guest only a volunteer again, whom an organizer must still accept.
-  return { from, seat, roles: roles.filter((role) => role !== 'moderator') }
+  return { from, seat, roles: roles.filter((role) => role !== 'moderator'), getsNotes }
 }
 
 /** What the actor gets back if they undo their cancellation. Null if they have not canceled, or an organizer did. */

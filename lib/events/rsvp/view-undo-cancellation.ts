@@ -10,28 +10,31 @@ export type UndoView = {
   seat: boolean
   /** The roles at the event that the guest gets back by undoing. */
   roles: EventRole[]
+  /** Whether they get the notes by email if they stay away. */
+  getsNotes: boolean
 }
 
-export function undoCancelPromptTexts({ from, seat, roles }: UndoView): {
-  title: string
-  text: string
-  button: string
-} {
-  const roleNote = roles.length > 0 ? ` ${t('You’ll be {tasks} again.', { tasks: rolesPhrase(roles) })}` : ''
+export function undoCancelPromptTexts(undo: UndoView): { title: string; text: string; button: string } {
+  const { from, seat, roles, getsNotes } = undo
+  const sentences = [
+    ...(getsNotes ? [t('We’ll email you the notes.')] : []),
+    undoOfferText(undo),
+    ...(roles.length > 0 ? [t('You’ll be {tasks} again.', { tasks: rolesPhrase(roles) })] : []),
+  ]
+  const text = sentences.join(' ')
+
+  if (from !== 'waitlist') return { title: t('You canceled your RSVP'), text, button: t('Undo') }
+  return { title: t('You’re off the waitlist'), text, button: seat ? t('Save my seat') : t('Rejoin the waitlist') }
+}
+
+function undoOfferText({ from, seat }: UndoView): string {
+  if (from === 'approval') return t('Changed your mind? Undo to ask for a seat again.')
   if (from === 'waitlist')
-    return {
-      title: t('You’re off the waitlist'),
-      text:
-        (seat
-          ? t('Still want to come? There’s a seat for you now.')
-          : t('Still want to come? You can get your place back.')) + roleNote,
-      button: seat ? t('Save my seat') : t('Rejoin the waitlist'),
-    }
-  const text =
-    from === 'approval'
-      ? t('Changed your mind? Undo to ask for a seat again.')
-      : seat
-        ? t('Changed your mind? Undo to get your seat back.')
-        : t('This event is full now. Undo to get back on the waitlist.')
-  return { title: t('You canceled your RSVP'), text: text + roleNote, button: t('Undo') }
+    return seat
+      ? t('Still want to come? There’s a seat for you now.')
+      : t('Still want to come? You can get your place back.')
+
+  return seat
+    ? t('Changed your mind? Undo to get your seat back.')
+    : t('This event is full now. Undo to get back on the waitlist.')
 }

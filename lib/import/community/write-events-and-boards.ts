@@ -1,5 +1,6 @@
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { listUnannouncedEvents } from '#lib/events/invitations/store'
+import { requestNotesAfterNo } from '#lib/events/invitations/store-cant-make-it'
 import { isReminderDue, reminders } from '#lib/events/rules-reminders'
 import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
@@ -44,6 +45,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   const now = await readDatabaseTime(tx)
   await writeGuests(tx, lists, now)
   await writeInvitations(tx, lists)
+  await requestNotesAfterNo(tx, eventsWithNotesToCome(lists, now))
   await markEventsAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
   await restorePrivacySettings(tx, lists.boards)
@@ -105,6 +107,13 @@ async function writeInvitations(tx: Tx, { events, invitations, subscribers }: Li
 
   await insertRows(tx, { Invitation: invitations })
   await insertRows(tx, { Invitation: announced })
+}
+
+/** The ids of the events whose notes can't have been emailed yet. */
+function eventsWithNotesToCome({ events, notes }: Lists, now: Date): string[] {
+  const published = new Set(notes.filter(({ status }) => status === 'published').map(({ eventId }) => eventId))
+
+  return events.filter(({ id, startsAt }) => !published.has(id) || new Date(startsAt) > now).map(({ id }) => id)
 }
 
 /** Marks events as announced if their invitation was sent or is due, so that the import triggers no invitations. */

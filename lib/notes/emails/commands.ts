@@ -3,19 +3,14 @@ import { markNextGuestsThanked, notesAreQueued } from '#lib/events/feedback/stor
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from './email-requests.ts'
-import { sendNotesOfMissedEvent } from './missed-event.ts'
 
-/**
- * Emails the published notes once to guests, to everyone who requested them, and to subscribers who couldn't make it.
- * Idempotent, even with two workers.
- */
+/** Emails the published notes once to guests, and to everyone who requested them. Idempotent, even with two workers. */
 export async function emailNotesToGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // Run again later if the event isn't over: its board may have been reopened since this job was scheduled.
   if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThankYouEmails(db(), eventId, event.overAt)
   while ((await enqueueThankYouEmailBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
-  await sendNotesOfMissedEvent(eventId)
 }
 
 /** Schedules the job `thank-guests`, or reschedules it if it is already queued. */

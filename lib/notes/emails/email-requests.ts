@@ -4,7 +4,8 @@ import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, NotesRequest } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { findNextPublishedEvent } from '#lib/events/feedback/store'
+import { findNextPublishedEvent, isDueRequestedNotes } from '#lib/events/feedback/store'
+import { readInviteeFooter } from '#lib/events/mail-parts/mail'
 import { noSuchEvent } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -17,6 +18,7 @@ import { personBlockedError } from '#lib/people/person/rules'
 import { lockExistingPerson } from '#lib/people/person/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
+import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
@@ -140,23 +142,29 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
   'notes-sent': async ({ requestId }) => {
     const request = await findNotesRequest(db(), requestId)
     if (!request) return null
-    const { event } = request
+
+    const { event, afterNo } = request
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    if (notes?.status !== 'published' || event.status !== 'published') {
+    const subscriptionId = afterNo ? await findActiveSubscriptionId(db(), request.email) : null
+    if (notes?.status !== 'published' || event.status !== 'published' || (afterNo && !subscriptionId)) {
       await markNotesRequestsUnsent(db(), request)
       return null
     }
+
     const site = await getSite(visitor)
-    return renderMail(
+    const footer = subscriptionId ? await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true }) : null
+    const mail = renderMail(
       t('Notes: {title}', { title: isolateBidi(event.title) }),
       site,
       [
-        { text: t('Here are the notes you asked for.') },
+        { text: afterNo ? t('Here are the notes, as promised.') : t('Here are the notes you asked for.') },
         ...(await notesMailBlocks(event, notes, site.hourCycle)),
         ...(await inviteToNextEvent(event, site.hourCycle)),
+        ...(footer ? [footer.block] : []),
       ],
-      t('You got this email because you asked for these notes.'),
+      footer?.why ?? t('You got this email because you asked for these notes.'),
     )
+    return footer ? { ...mail, headers: footer.headers } : mail
   },
 }
 
@@ -181,28 +189,19 @@ async function markNotesRequestConfirmed(tx: Tx, id: string, now: Date): Promise
   return count > 0
 }
 
-/**
- * Marks an event's confirmed requests as sent if its notes are published, and returns the addresses to email. It omits
- * addresses that already got the notes, in a thank-you email or through an earlier request.
- */
+/** Marks an event's due requests as sent if its notes are published, and returns one for each address. */
 async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
        WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND e."status" = 'published'
-         AND n."status" = 'published' AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
-      RETURNING q."id", q."email")
-    SELECT DISTINCT ON (due."email") due."id" AS "requestId", due."email"
-      FROM due LEFT JOIN "Person" p ON p."email" = due."email"
-      LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = ${eventId}::uuid
-     WHERE p."removedAt" IS NULL AND r."thankedAt" IS NULL
-       AND NOT EXISTS (SELECT FROM "NotesRequest" sent
-         WHERE sent."eventId" = ${eventId}::uuid AND sent."email" = due."email" AND sent."sentAt" IS NOT NULL)
-     ORDER BY due."email"`
+         AND n."status" = 'published' AND ${isDueRequestedNotes}
+      RETURNING q."id", q."email", q."afterNo")
+    SELECT DISTINCT ON ("email") "id" AS "requestId", "email" FROM due ORDER BY "email", "afterNo"`
 }
 
-/** Marks requests as unsent again, because the notes were unpublished. They are sent at the next publication. */
+/** Marks requests as unsent again, because their email was dropped. They are sent at the next publication, if still due. */
 async function markNotesRequestsUnsent(
   tx: Tx,
   { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,

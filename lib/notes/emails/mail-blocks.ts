@@ -16,7 +16,7 @@ import { cutAtWord } from '#lib/unicode'
 
 const maxHighlights = 3
 
-/** The blocks that say when the next event is. A `guest` who hasn't answered gets an RSVP button, and is recorded as invited. */
+/** The blocks that say when the next event is. A `guest` whom `inviteGuest` invites gets an RSVP button. */
 export async function inviteToNextEvent(
   event: Event,
   hourCycle: HourCycle,

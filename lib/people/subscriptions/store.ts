@@ -117,6 +117,7 @@ export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): 
   await tx.subscriptionRequest.deleteMany({ where })
   await tx.subscription.deleteMany({ where })
   await tx.invitation.deleteMany({ where })
+  await tx.notesRequest.deleteMany({ where: { ...where, afterNo: true } })
 }
 
 /** Moves a subscription or opt-out to a new email address. If both addresses have one, the more recent one is kept. */

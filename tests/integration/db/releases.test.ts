@@ -8,7 +8,9 @@ import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
+import { cancelEvent } from '#lib/events/edit/commands'
 import { getAllGuests } from '#lib/events/guests/queries'
+import { getInviteeGroups } from '#lib/events/invitations/queries'
 import { countAnnouncementRecipients } from '#lib/events/invitations/store'
 import { getEvent } from '#lib/events/pages/queries'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
@@ -16,6 +18,9 @@ import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
+import { publishNotes } from '#lib/notes/editing/commands'
+import { emailNotesToGuests } from '#lib/notes/emails/commands'
+import { notesRequestMails } from '#lib/notes/emails/email-requests'
 import { getNotes } from '#lib/notes/queries'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
@@ -362,4 +367,42 @@ it.each([
     chathamHouse: true,
     board: { admission: 'code' },
   })
+})
+
+it.each([
+  ['backup', () => open('0.6.0')],
+  ['export', () => importExport('0.6.0')],
+])('sends the notes once to those who said no in the %s of 0.6.0', async (_, load) => {
+  const { organizer } = await load()
+  await db().localMail.deleteMany()
+
+  for (const title of ['Notes sent', 'Notes to come']) {
+    const { id } = await eventCalled(title)
+    const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
+    valued(await publishNotes(organizer, id, { markdown: '## Clocks', revision }))
+    await emailNotesToGuests(id)
+  }
+
+  const due = await db().outgoingMail.findMany({ where: { kind: 'notes-sent', sentAt: null } })
+  expect(due.map(({ recipient }) => recipient).sort()).toEqual(['cara@example.org', 'rita@example.org'])
+})
+
+it('tells a guest whom a thank-you of 0.6.0 invited of a cancellation, but asks them for no answer', async () => {
+  const { organizer } = await open('0.6.0')
+  const { id } = await db().event.findFirstOrThrow({ where: { date: '2099-02-12' } })
+  const unanswered = (await getInviteeGroups(organizer, id)).find(({ answer }) => answer === 'unanswered')
+  expect(unanswered?.people.map(({ email }) => email)).toContain('gil@example.org')
+  expect(unanswered?.people.map(({ email }) => email)).not.toContain('noor@example.org')
+
+  valued(await cancelEvent(organizer, id, 'Snow.', { emailInvited: true }))
+  await runDueJobs()
+  expect((await mailbox('noor@example.org'))[0]?.text).toMatch(/is canceled.*we invited you after an earlier event/s)
+})
+
+it('can still send the notes that 0.6.0 queued for someone who couldn’t make it', async () => {
+  await open('0.6.0')
+  const { payload } = await db().outgoingMail.findFirstOrThrow({ where: { kind: 'notes-sent' } })
+
+  const mail = await notesRequestMails['notes-sent'](payload as { requestId: string }, 'gil@example.org')
+  expect(mail?.subject).toContain('Notes sent')
 })

@@ -2,10 +2,12 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { cancelEvent, restoreEvent } from '#lib/events/edit/commands'
+import { removeGuest } from '#lib/events/guests/commands'
+import { announceEvent } from '#lib/events/invitations/commands'
 import { getInviteeCounts, getInviteeGroups } from '#lib/events/invitations/queries'
 import { queueMessageMails } from '#lib/events/messages/commands'
-import { setOwnRegularStatus } from '#lib/events/regulars/commands'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { seatRegulars, setOwnRegularStatus } from '#lib/events/regulars/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { setInvitationDeclined } from '#lib/events/rsvp/decline-invitation'
 import { getInvitation } from '#lib/events/rsvp/invitation'
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
@@ -20,6 +22,7 @@ import {
   invitationOf,
   mailsTo,
   newsFor,
+  saveSeatAndCancel,
   sendMessage,
 } from '#tests/support/invited-people'
 import { aSubscriber, threeEvents } from '#tests/support/three-events'
@@ -46,7 +49,10 @@ it('shows the answer to organizers only, creates no account, and can be taken ba
   ])
   expect(await getInviteeGroups(ana, first)).toEqual([])
   expect(await db().person.count({ where: { email: sue.email } })).toBe(0)
-  expect(valued(await getInvitation(visitor, await invitationOf(sue))).declined).toEqual({ getsNotes: true })
+  expect(valued(await getInvitation(visitor, await invitationOf(sue))).declined).toEqual({
+    getsNotes: true,
+    hasRole: false,
+  })
 
   valued(await decline(sue, 'undo'))
   expect(await counts()).toEqual({ invited: 2, declined: 0, unanswered: 2 })
@@ -70,7 +76,7 @@ it('sends nothing more about this date but the notes, once', async () => {
 
   expect(await newsFor(ana)).toEqual(['You’re invited', 'Changed', 'Mugs', 'Canceled', 'Back on'])
   expect(await newsFor(sue)).toEqual(['You’re invited', 'Notes'])
-  expect((await mailsTo(sue))[0]?.text).toMatch(/Clocks.*Save my seat.*Read the notes.*Unsubscribe/s)
+  expect((await mailsTo(sue))[0]?.text).toMatch(/Clocks.*They drift.*See the next event.*Unsubscribe/s)
 })
 
 it('drops emails that were already queued', async () => {
@@ -81,15 +87,6 @@ it('drops emails that were already queued', async () => {
 
   valued(await decline(sue))
   expect(await newsFor(sue)).toEqual(['You’re invited'])
-})
-
-it('sends no notes after an unsubscribe', async () => {
-  const { olga, first, ana } = await invited()
-  valued(await decline(ana))
-  valued(await setOwnSubscription(ana, 'off'))
-
-  await endWithNotes(olga, first)
-  expect(await newsFor(ana)).toEqual(['You’re invited'])
 })
 
 it('lapses when the event moves, and refuses an answer about the old date', async () => {
@@ -103,6 +100,64 @@ it('lapses when the event moves, and refuses an answer about the old date', asyn
   expect(await newsFor(sue)).toEqual(['You’re invited', 'Changed'])
   expect(codeOf(await answer())).toBe('event-moved')
   expect(await counts()).toMatchObject({ declined: 0 })
+})
+
+it('lapses with a new format, and they hear of it', async () => {
+  const { first, sue, editOne, counts } = await invited()
+  valued(await decline(sue))
+
+  await editOne(first, { mode: 'online', joinUrl: 'https://call.example.org/room' }, tell)
+  expect(await newsFor(sue)).toEqual(['You’re invited', 'Changed'])
+  expect(await counts()).toMatchObject({ declined: 0 })
+})
+
+it('holds when the event starts later on the same day', async () => {
+  const { first, sue, editOne, counts } = await invited()
+  valued(await decline(sue))
+
+  await editOne(first, { startTime: '21:15', endTime: '22:15' }, tell)
+  expect(await newsFor(sue)).toEqual(['You’re invited'])
+  expect(await counts()).toMatchObject({ declined: 1 })
+})
+
+it('counts and lists an RSVP that its guest canceled, invited or not, also after a move', async () => {
+  const { olga, first, ana, editOne, counts } = await invited()
+  const [bo, cy] = [await aMember('Bo'), await aMember('Cy')]
+  for (const guest of [ana, bo]) valued(await saveSeatAndCancel(guest, first))
+  valued(await rsvpAsMember(cy, first))
+  valued(await removeGuest(olga, first, cy.id))
+
+  await editOne(first, { date: '2099-01-09' }, tell)
+  expect(await counts()).toEqual({ invited: 2, declined: 2, unanswered: 1 })
+  expect((await getInviteeGroups(olga, first))[0]?.people).toMatchObject([{ name: 'Ana' }, { name: 'Bo' }])
+  expect(await newsFor(ana)).not.toContain('Changed')
+})
+
+it('doesn’t ask the organizer, a moderator or a speaker for an answer', async () => {
+  const { olga, first, sue, ana, counts } = await invited()
+  const mo = await aSubscriber('mo')
+  valued(await setOwnSubscription(olga, 'on'))
+  valued(await announceEvent(olga, first, { action: 'send-late' }))
+  await runDueJobs()
+  await db().moderatorInvitation.create({ data: { eventId: first, email: mo.email } })
+  await db().eventRole.create({ data: { eventId: first, personId: ana.id, role: 'speaker' } })
+
+  expect(await counts()).toEqual({ invited: 4, declined: 0, unanswered: 1 })
+  valued(await sendMessage(olga, first, { unanswered: true }))
+  await runDueJobs()
+  expect(await db().outgoingMail.findMany({ where: { kind: 'guest-message' } })).toMatchObject([
+    { recipient: sue.email },
+  ])
+})
+
+it('stops no email to someone with a role, and their page says so', async () => {
+  const { olga, first, ana } = await invited()
+  await db().eventModerator.create({ data: { eventId: first, personId: ana.id } })
+  valued(await decline(ana))
+
+  expect(valued(await getInvitation(visitor, await invitationOf(ana))).declined).toMatchObject({ hasRole: true })
+  valued(await sendMessage(olga, first, { subscribers: true }))
+  expect(await newsFor(ana)).toContain('Mugs')
 })
 
 it('gives way to a later RSVP, and never changes one', async () => {
@@ -123,20 +178,32 @@ it('doesn’t let another member answer a forwarded invitation', async () => {
   expect(codeOf(await setInvitationDeclined(ana, await invitationOf(sue), { action: 'decline' }))).toBe('not-yours')
 })
 
-it('leaves this date out for a new regular', async () => {
-  const { id, first, ana } = await invited()
-  valued(await decline(ana))
+it.each(['the invitation', 'their RSVP'])('gives a new regular the seat that they said no to on %s', async (where) => {
+  const { id, first, ana, counts } = await invited()
+  valued(where === 'the invitation' ? await decline(ana) : await saveSeatAndCancel(ana, first))
   valued(await setOwnRegularStatus(ana, id, 'on'))
   await runDueJobs()
 
-  expect([await db().rsvp.count(), await db().rsvp.count({ where: { eventId: first } })]).toEqual([2, 0])
+  expect(await db().rsvp.count({ where: { status: 'going' } })).toBe(3)
+  expect(await counts()).toMatchObject({ declined: 0 })
+})
+
+it('keeps the no of someone who is a regular already', async () => {
+  const { id, first, ana, counts } = await invited()
+  valued(await setOwnRegularStatus(ana, id, 'on'))
+  await runDueJobs()
+
+  valued(await cancelRsvpAsMember(ana, first))
+  await seatRegulars(first)
+  expect(await counts()).toMatchObject({ declined: 1 })
 })
 
 it('follows a change of address, and goes with a removed subscriber', async () => {
   const { olga, sue, ana } = await invited()
-  valued(await decline(ana))
+  for (const person of [ana, sue]) valued(await decline(person))
 
   const { email } = await changeAddress(ana, 'ana@new.example.org')
   valued(await removeSubscriber(olga, sue.id))
   expect(await db().invitation.findMany()).toMatchObject([{ email, announced: true, declinedAt: expect.any(Date) }])
+  expect(await db().notesRequest.findMany()).toMatchObject([{ email }])
 })

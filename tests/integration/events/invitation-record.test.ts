@@ -2,9 +2,10 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { cancelEvent, unpublishEvent } from '#lib/events/edit/commands'
+import { cancelEvent, restoreEvent, unpublishEvent } from '#lib/events/edit/commands'
+import { announceEvent, queueAnnouncementMails } from '#lib/events/invitations/commands'
 import { getNextEventForSubscriber } from '#lib/events/invitations/new-subscribers'
-import { getInviteeCounts } from '#lib/events/invitations/queries'
+import { getAnnouncementState, getInviteeCounts } from '#lib/events/invitations/queries'
 import { getFutureEventsOptions } from '#lib/events/regulars/future-events'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
@@ -26,15 +27,52 @@ import {
 import { tokenIn } from '#tests/support/mails'
 import { aSubscriber, threeEvents } from '#tests/support/three-events'
 
-/** Ana is no subscriber. Her thank-you for a series' first event invites her to the second. */
-async function thanked() {
+/** Ana subscribes. Her thank-you for a series' first event invites her to the second. */
+async function thanked({ subscribes = true, isHeld = false } = {}) {
   const series = await threeEvents()
   const ana = await aMember('Ana')
+  if (subscribes) valued(await setOwnSubscription(ana, 'on'))
+  if (isHeld) valued(await announceEvent(series.olga, series.second, { action: 'hold' }))
   valued(await rsvpAsMember(ana, series.first))
   await endWithNotes(series.olga, series.first)
 
   return { ...series, ana }
 }
+
+it('gives a guest who doesn’t subscribe a link to the next event and the offer to subscribe, and no more', async () => {
+  const { olga, second, ana, editOne } = await thanked({ subscribes: false })
+  await editOne(second, { date: '2099-02-13' }, { emailInvited: true })
+
+  const [thanks, ...others] = await mailsTo(ana)
+  expect(others).toEqual([])
+  expect(thanks?.text).toMatch(/See the next event.*Email me about new events/s)
+  expect(await getInviteeCounts(olga, second)).toMatchObject({ invited: 0 })
+})
+
+it('invites no one while the invitation is on hold, so the date can be skipped', async () => {
+  const { olga, id, ana } = await thanked({ isHeld: true })
+
+  expect((await mailsTo(ana))[0]?.text).not.toContain('/invitation/')
+  valued(await skipSeriesDate(olga, id, '2099-02-12'))
+})
+
+it('counts the emails of an invitation that still wait, and offers those that were dropped again', async () => {
+  const { olga, first } = await threeEvents()
+  const sue = await aSubscriber('sue')
+  const state = async () => getAnnouncementState(olga, await db().event.findUniqueOrThrow({ where: { id: first } }))
+  valued(await announceEvent(olga, first))
+  await queueAnnouncementMails(first)
+  expect(await state()).toMatchObject({ mailed: 1, waiting: 1, late: 0 })
+
+  valued(await cancelEvent(olga, first, 'Wrong button.'))
+  await runDueJobs()
+  valued(await restoreEvent(olga, first))
+  expect(await state()).toMatchObject({ mailed: 0, waiting: 0, late: 1 })
+
+  valued(await announceEvent(olga, first, { action: 'send-late' }))
+  expect(await newsFor(sue)).toEqual(['You’re invited'])
+  expect(await state()).toMatchObject({ mailed: 1, waiting: 0, failed: 0, late: 0 })
+})
 
 it('counts the button in a thank-you, until its reader unsubscribes', async () => {
   const { olga, id, second, ana, editOne } = await thanked()
@@ -42,7 +80,7 @@ it('counts the button in a thank-you, until its reader unsubscribes', async () =
 
   await editOne(second, { date: '2099-02-13' }, { emailInvited: true })
   const [changed] = await mailsTo(ana)
-  expect(changed?.text).toMatch(/February 13.*we invited you after an earlier event/s)
+  expect(changed?.text).toMatch(/February 13.*Unsubscribe/s)
 
   valued(await unsubscribe(tokenIn(changed, 'unsubscribe')))
   valued(await cancelEvent(olga, second, 'Snow.', { emailInvited: true }))
@@ -55,7 +93,6 @@ it.each([
 ])('announces the event to a subscriber who %s after the thank-you %i times', async (answer, times) => {
   const { olga, second, ana } = await thanked()
   await aSubscriber('sue')
-  valued(await setOwnSubscription(ana, 'on'))
   if (answer === 'can’t make it') valued(await decline(ana))
 
   await announce(olga, second)

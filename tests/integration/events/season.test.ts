@@ -24,7 +24,7 @@ it('keeps seats, emails, calendars, boards, notes, secrets and counts right thro
   expect(reports.some(({ compared }) => compared > 0)).toBe(true)
   const played = reports.flatMap(({ history }) => history)
   const changes = ['event-changed', 'event-restored', 'invitation-changed']
-  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', 'notes-missed', ...changes])
+  for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', 'notes-sent', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)
   expect(played.join('\n')).toContain('gets “The topics so far')
 }, 600_000)

@@ -13,6 +13,7 @@ import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedba
 import { optOutOfEmails } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
+import { aSubscriber } from '#tests/support/three-events'
 
 const thanked = async () => (await queued()).filter((mail) => mail.startsWith('event-thanks'))
 const markdown = '## Clocks\n\n- They **drift**.'
@@ -55,9 +56,10 @@ it('thanks each guest once when the notes are published', async () => {
   expect(mail?.subject).toBe('Thanks for coming: Clocks')
 })
 
-/** The text of a guest's thank-you for these notes, with a next event ahead. */
+/** The text of a subscriber's thank-you for these notes, with a next event ahead. */
 async function thankYouFor(text: string, recordingUrl: string | null = null) {
   const { olga, event } = await aPastEvent(['Ana'])
+  await aSubscriber('ana')
   await anEvent()
   await publish(olga, event, text)
   await db().notes.updateMany({ data: { recordingUrl } })
@@ -196,8 +198,9 @@ it('shows a rating and a comment only to their signed-in author, and keeps one w
   expect(await getFeedbackPageData(ana, link)).toMatchObject({ rating: 1, hasComment: false })
 })
 
-it('names the next published date, with a button that saves a seat for those who have none', async () => {
+it('names the next published date, with a button that saves a seat for subscribers who have none', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo', 'Cy'])
+  await aSubscriber('bo')
   await optOutOfEmails(db(), 'cy@example.org', new Date())
   for (const status of ['draft', 'cancelled'] as const) await anEvent({ status })
   const next = await anEvent({ startsAt: new Date('2099-07-10T01:00Z'), endsAt: new Date('2099-07-10T02:00Z') })
@@ -217,7 +220,7 @@ it('names the next published date, with a button that saves a seat for those who
   expect([
     await db().rsvp.count({ where: { eventId: next.id } }),
     await db().subscription.count({ where: { endedAt: null } }),
-  ]).toEqual([2, 0])
+  ]).toEqual([2, 1])
   expect((await mailbox('cy@example.org'))[0]?.text).not.toContain('/invitation/')
 })
 

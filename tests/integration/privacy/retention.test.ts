@@ -55,9 +55,10 @@ const makers: Record<string, (since: Date, seconds: number) => Promise<unknown>>
   },
   TextVersion: (savedAt) =>
     db().textVersion.create({ data: { id: newId(), formId: newId(), revision: 0, markdown: 'Typed', savedAt } }),
-  NotesRequest: async (createdAt, seconds) => {
-    const { id: eventId } = await anEvent()
-    const confirmedAt = seconds > 7 * 86_400 ? createdAt : null
+  NotesRequest: async (since, seconds) => {
+    const { id: eventId } = await anEvent({ endsAt: since })
+    const confirmedAt = seconds > 7 * 86_400 ? new Date(0) : null
+    const createdAt = confirmedAt ?? since
     return db().notesRequest.create({ data: { id: newId(), eventId, email: 'x@example.org', createdAt, confirmedAt } })
   },
   SubscriptionRequest: (since, seconds) =>

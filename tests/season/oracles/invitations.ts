@@ -9,6 +9,7 @@ import { type Person, rsvpOf, type StoredEvent, type World } from '#tests/season
 export function* invitations({ world, delivered }: Evidence): Iterable<Breach> {
   for (const [person, mail] of delivered) {
     yield* approvedTopics(world, mail)
+    if (mail.kind === 'event-thanks') yield* thankYou(world, mail)
 
     for (const event of world.events.filter((one) => isAbout(mail, one))) {
       if (meetingOf(world, event).declined.has(person.name) && !mayFollowDecline(person, mail, event))
@@ -25,11 +26,19 @@ const isTopicsMessage = ({ subject }: Mail) => subject.startsWith('The topics so
 const aboutFormerRole = ['moderator-released', 'event-role-removed']
 
 function mayFollowDecline(person: Person, mail: Mail, event: StoredEvent): boolean {
+  if (event.helpers.includes(person.id) || aboutFormerRole.includes(mail.kind)) return true
   if (mail.invitedTo.includes(event.id)) return false
-  if (mail.kind === 'notes-missed') return !person.unsubscribed
-  if (rsvpOf(event, person)) return true
 
-  return !mail.isBulk && (event.helpers.includes(person.id) || aboutFormerRole.includes(mail.kind))
+  return mail.kind === 'notes-sent' || rsvpOf(event, person) !== undefined
+}
+
+function* thankYou(world: World, mail: Mail): Iterable<Breach> {
+  const delivered = world.people.flatMap(({ inbox }) => inbox)
+  const wasAnnounced = (event: StoredEvent) =>
+    delivered.some((one) => one.kind === 'event-announced' && isAbout(one, event))
+
+  if (world.events.some((event) => mail.invitedTo.includes(event.id) && event.inviteHeld && !wasAnnounced(event)))
+    yield new Breach('Invitations: a thank-you invites no one while the invitation is on hold', tell(mail))
 }
 
 function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterable<Breach> {
@@ -37,6 +46,8 @@ function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterabl
 
   if (earlier.some(isTopicsMessage)) yield new Breach('Invitations: the topics are sent once', tell(mail))
   if (rsvpOf(event, person)) yield new Breach('Invitations: the topics go to no one with an RSVP', tell(mail))
+  if (event.helpers.includes(person.id))
+    yield new Breach('Invitations: the topics go to no one with a role', tell(mail))
 }
 
 function* approvedTopics(world: World, mail: Mail): Iterable<Breach> {

@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
+import { inviteMoreLabel } from '#components/events/messages/announcement-texts.ts'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
@@ -50,9 +51,7 @@ export default async function MessagesPage({
             <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
               {announcement.state === 'sent' && announcement.late > 0
-                ? t('Invite {count, plural, one {# new subscriber} other {# new subscribers}}', {
-                    count: announcement.late,
-                  })
+                ? inviteMoreLabel(announcement.late)
                 : t('Review the email')}
             </TextLink>
           </p>
