@@ -33,12 +33,9 @@ export async function markNextRecipientsAnnounced(
   return markAnnounced(tx, eventId, Prisma.sql`${rest} ORDER BY s."id" LIMIT ${limit}`)
 }
 
-/**
- * The same for a new subscriber. Null if they have answered, or have any invitation: people often subscribe from a thank-you,
- * which has just invited them.
- */
+/** The same for a new subscriber. Null if they have answered, or got it before. */
 export async function markSubscriberAnnounced(tx: Tx, eventId: string, id: string): Promise<Recipient | null> {
-  const [recipient] = await markAnnounced(tx, eventId, Prisma.sql`AND s."id" = ${id}::uuid AND i."email" IS NULL`)
+  const [recipient] = await markAnnounced(tx, eventId, Prisma.sql`AND s."id" = ${id}::uuid`)
   if (!recipient) return null
 
   await tx.announcement.update({ where: { eventId }, data: { mailed: { increment: 1 } } })
