@@ -4,16 +4,18 @@ import { Prisma } from '#lib/db/generated/client'
 import { maySeeEmailAddresses } from './policy.ts'
 
 /**
- * SQL: whether the remembered choice of person `p` names them at event `e`. It is read each time and never copied to an RSVP,
- * because the Chatham House Rule may be turned on after they got their seat.
+ * SQL: whether the remembered choice of person `p` names them at event `e`, with their RSVP `r`, if any. It is read each time and
+ * never copied to an RSVP, because the Chatham House Rule may be turned on after they got their seat. It doesn't apply to a seat
+ * that was added at the door: the page would tell a host whose address they typed.
  */
-export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chathamHouse" AND e."overAt" > now()`
+export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chathamHouse" AND e."overAt" > now()
+  AND r."refusedName" IS NOT TRUE AND r."seatedFrom" IS NULL AND r."doorName" IS NULL`
 
 /** SQL for the people who agreed to be named on an event's page, as a guest, a role holder or a moderator. */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" JOIN "Event" e ON e."id" = r."eventId"
-   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND NOT r."refusedName" AND ${rememberedNameApplies}
+   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND ${rememberedNameApplies}
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
   UNION SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid AND "named")`
 

@@ -1,13 +1,15 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { invitationBody } from '#lib/events/invitations/schema'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { getIsAlwaysNamed, getOwnNameChoice, setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
-import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
+import { newId } from '#lib/ids'
+import { aMember, anEvent, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { announce, invitationOf } from '#tests/support/invited-people'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 import { aSubscriber } from '#tests/support/three-events'
@@ -36,6 +38,23 @@ it('names them at later events, until they turn it off', async () => {
 
   valued(await setOwnAlwaysNamed(ana, false))
   expect([await namesAt(first), await namesAt(next)]).toEqual([['Ana'], []])
+})
+
+it.each(['a walk-in', 'a guest who had canceled'])('doesn’t apply to a seat added at the door for %s', async (who) => {
+  const [{ ana }, olga] = [await remembered(), await aMember('Olga', 'organizer')]
+  const event = await anEvent({ startsAt: fromNow(-60_000), endsAt: fromNow(hour) })
+  if (who === 'a walk-in') valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Nobody', email: ana.email }))
+  else {
+    valued(await rsvpAsMember(ana, event.id))
+    valued(await cancelRsvpAsMember(ana, event.id))
+    valued(await checkIn(olga, event.id, { personId: ana.id, came: true }))
+  }
+
+  expect(await namesAt(event)).toEqual([])
+  expect(await getOwnNameChoice(ana, event.id)).toEqual({ named: false, alwaysNamed: true })
+
+  valued(await rsvpAsMember(ana, event.id, { named: true, wasNamed: false }))
+  expect(await namesAt(event)).toEqual(['Ana'])
 })
 
 it('takes a no for one event', async () => {
