@@ -1,4 +1,4 @@
-import { clearBoardAttendance } from '#lib/board/commands-attendance'
+import { clearBoardAttendance, clearParticipantAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { transaction } from '#lib/db/client'
@@ -84,6 +84,7 @@ export const workers: Workers = {
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
+  'guest-withdrew': (guest) => transaction((tx) => clearParticipantAttendance(tx, guest)),
   'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),

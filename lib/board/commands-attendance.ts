@@ -1,4 +1,5 @@
 import type { Id } from '#lib/board/model/state'
+import { tookPart } from '#lib/board/rules/policy'
 import { lockEvent } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
@@ -11,4 +12,22 @@ export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   await lockEvent(tx, boardId)
   const command = { type: 'clear-attendance', id: newId() } as const
   await runCommandsOnLockedBoard(tx, boardId, [], (batch) => batch.system(command, commandHashOf(command), null))
+}
+
+/** Clears the attendance of a participant whose RSVP was canceled `at` a time before the start. Idempotent. */
+export async function clearParticipantAttendance(
+  tx: Tx,
+  { boardId, participantId, at }: { boardId: Id; participantId: Id; at: string },
+): Promise<void> {
+  await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
+    // A needless change would tell the board's readers that this guest is on it, perhaps as a topic's author.
+    const participant = batch.board.participants.get(participantId) ?? null
+    if (!tookPart({ checkedIn: false, participant })) return
+
+    // The worker may be late, and the guest may have come after all.
+    if (await tx.boardCommand.count({ where: { boardId, participantId, at: { gt: at } } })) return
+
+    const command = { type: 'clear-attendance', id: newId(), participantId } as const
+    batch.system(command, commandHashOf(command), null)
+  })
 }

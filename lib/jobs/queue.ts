@@ -8,6 +8,8 @@ export type Tasks = {
   /** Queued when a closed board has changed or was reopened. */
   'board-changed': { boardId: string }
   'event-put-off': { eventId: string }
+  /** The guest behind this participant has canceled before the start. */
+  'guest-withdrew': { boardId: string; participantId: string; at: string }
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }

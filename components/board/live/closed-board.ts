@@ -4,9 +4,9 @@ import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import { hasDiscussedTopic } from './stage-topics.ts'
 import type { BoardState } from './store.ts'
 
-/** Whether the viewer took part in the meeting, on the board or by being checked in. */
-export function tookPart({ me, joined, viewer }: BoardState): boolean {
-  return (joined || viewer.checkedIn === true) && me?.removed === false
+/** Whether the viewer took part in the meeting, as the server has decided, and was not removed. */
+export function tookPart({ me }: BoardState): boolean {
+  return me?.tookPart === true && !me.removed
 }
 
 export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {

@@ -350,6 +350,7 @@ function defaultViewerStateOf(view: BoardView, viewer: Viewer): Me | null {
     linesLeft,
     topics: [],
     thumb: null,
+    ...(viewer.checkedIn && { tookPart: true }),
     rating: null,
   }
 }

@@ -209,7 +209,9 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'meeting-started':
       return ok(hideEarlyVoteCounts(board, at))
     case 'clear-attendance':
-      return ok([{ type: 'attendance-cleared', at }])
+      return command.participantId
+        ? ok([{ type: 'attendance-taken-back', participantId: command.participantId, at }])
+        : ok([{ type: 'attendance-cleared', at }])
     case 'claim-guest':
       return linkGuestToMember(board, command, at)
     case 'forget':

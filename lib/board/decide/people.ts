@@ -22,7 +22,7 @@ export type SystemCommand =
   | { type: 'outcome-due'; id: Id; roundId: Id; actsAt: Instant }
   | { type: 'moderator-back'; id: Id; deputyId: Id; at: Instant }
   | { type: 'meeting-started'; id: Id }
-  | { type: 'clear-attendance'; id: Id }
+  | { type: 'clear-attendance'; id: Id; participantId?: Id }
   | JoinCommand
   | AdmitSeatCommand
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }

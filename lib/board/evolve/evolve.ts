@@ -159,6 +159,10 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { attended: true })
     case 'attended-early':
       return withParticipant(board, event.participantId, { attendedEarly: true })
+    case 'attendance-taken-back': {
+      const deputy = board.deputy?.id === event.participantId ? null : board.deputy
+      return withParticipant({ ...board, deputy }, event.participantId, NOT_ATTENDED)
+    }
     case 'early-attendance-cleared':
       return {
         ...board,

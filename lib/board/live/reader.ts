@@ -24,6 +24,7 @@ export type Viewer = Claim & { who: Identity | null }
 export type ViewerAccess = {
   kind: ViewKind
   moderator: boolean
+  checkedIn: boolean
   participant: Participant | undefined
   seatBrowser: string | null
 }
@@ -43,21 +44,19 @@ export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): Vie
 
   const seatBrowser = seatBrowserOf(viewer, who)
   const moderator = who?.moderator === true || moderatesThisBoard(board, participant, seatBrowser)
-  const kind = viewKind(
-    board,
-    { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true },
-    over,
-  )
+  const checkedIn = who?.checkedIn === true
+  const kind = viewKind(board, { moderator, participant: participant ?? null, checkedIn }, over)
 
-  return { participant, moderator, kind, seatBrowser }
+  return { participant, moderator, checkedIn, kind, seatBrowser }
 }
 
 /** What only this viewer sees, such as their own votes. Null if they have not joined. */
 export function privateViewOf(boardId: Id, board: Board, access: ViewerAccess): Me | null {
-  const { participant, moderator } = access
+  const { participant, moderator, checkedIn } = access
   if (!participant) return null
 
-  const me = privateViewWithAdmissionCode(boardId, boardForPrivateView(board, access), participant.id, moderator)
+  const known = boardForPrivateView(board, access)
+  const me = privateViewWithAdmissionCode(boardId, known, participant.id, moderator, checkedIn)
   return me && me.rating !== participant.rating ? { ...me, ratedElsewhere: true } : me
 }
 
@@ -157,6 +156,7 @@ export class Reader {
       board.settings,
       round,
       moderator,
+      this.access.checkedIn,
       board.codeNumber,
       removed,
       ...left,

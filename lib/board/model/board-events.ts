@@ -19,7 +19,7 @@ type PlainEvent =
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
-  | { type: 'attended' | 'attended-early' | 'listed'; participantId: Id }
+  | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed'; participantId: Id }
   /** Updates `Participant.writtenIn`. Without a browser, it removes the keys. */
   | { type: 'written-in'; participantId: Id; keys: readonly string[]; browser?: string | null }
   | { type: 'participant-removed'; participantId: Id }

@@ -2,7 +2,7 @@ import { undoableActionId } from '#lib/board/evolve/undo'
 import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
-import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
+import { seesNotes, tookPart, type ViewKind } from '#lib/board/rules/policy'
 import { ownChathamHouseItemIds } from './chatham-house.ts'
 import { ownHiddenTextsOf } from './hidden-texts.ts'
 import { viewClosingRound, viewLines } from './lines.ts'
@@ -62,7 +62,12 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
 }
 
 /** What only this participant sees, such as their own votes. Null if they have not joined. */
-export function privateViewOfParticipant(board: Board, participantId: Id, moderator: boolean): Me | null {
+export function privateViewOfParticipant(
+  board: Board,
+  participantId: Id,
+  moderator: boolean,
+  checkedIn = false,
+): Me | null {
   const participant = board.participants.get(participantId)
   if (!participant) return null
   const ballot = board.ballots.get(participantId)
@@ -87,6 +92,7 @@ export function privateViewOfParticipant(board: Board, participantId: Id, modera
     linesLeft: remainingLineQuotaOf(board, participantId, moderator),
     topics: topics.filter((topic) => topic.authorId === participantId).map((topic) => topic.id),
     thumb: thumbVoteAtTable(board, tableNumberOf(participant))?.thumbs.get(participantId) ?? null,
+    ...(tookPart({ checkedIn, participant }) && { tookPart: true }),
     rating: participant.rating,
     ...(takeaway && { takeaway: { id: takeaway.id, text: takeaway.text } }),
     ...(hidden && { hidden }),

@@ -33,8 +33,9 @@ export function privateViewWithAdmissionCode(
   board: Board,
   participantId: Id,
   moderator: boolean,
+  checkedIn = false,
 ): Me | null {
-  const me = privateViewOfParticipant(board, participantId, moderator)
+  const me = privateViewOfParticipant(board, participantId, moderator, checkedIn)
   if (!me || !moderator || board.settings.admission !== 'code') return me
   return { ...me, code: admissionCode(boardId, board.codeNumber) }
 }

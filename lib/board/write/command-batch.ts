@@ -172,7 +172,7 @@ export class CommandBatch {
   #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
-    return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
+    return stage === 'closed' && (type === 'rate' || (type === 'set-takeaway' && settings.notesHidden))
   }
 
   /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */

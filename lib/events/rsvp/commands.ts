@@ -3,6 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
+import { takeBackAttendance } from '#lib/events/attendance/take-back'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release-and-restore'
 import {
   checkEventAcceptsRsvps,
@@ -149,6 +150,7 @@ export async function cancelLockedRsvp(
   const sequence = invited ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const freedRoles = await releaseRoles(tx, { id: rsvp.personId, email }, seats.event.id)
   await cancelRsvpRow(tx, rsvp, sequence, seats.now, why.byDesk, freedRoles)
+  await takeBackAttendance(tx, rsvp, seats)
 
   await enqueueMail(tx, {
     kind: 'rsvp-cancelled',

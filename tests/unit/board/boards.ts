@@ -67,6 +67,13 @@ export function act(board: Board, who: BoardActor, draft: CommandDraft, now: Ins
   return applyEvents(board, result.value, now)
 }
 
+/** Everyone on the board has taken part in the meeting. */
+export function attended(board: Board): Board {
+  const attend = (so: Board, participantId: string) =>
+    act(so, site, { type: 'attend', participantId, occasion: 'meeting' })
+  return [...board.participants.keys()].reduce(attend, board)
+}
+
 /** Ana has proposed Tea, Bo has proposed Naps. */
 export function withTopics(board: Board = aBoard()): Board {
   const tea = act(board, by('ana'), { type: 'propose', id: 'tea', title: 'Tea', details: '' })

@@ -8,6 +8,7 @@ import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
+  attended,
   by,
   type CommandDraft,
   discussingTea,
@@ -340,7 +341,7 @@ describe('the closing round', () => {
   const close = { type: 'set-phase', phase: 'closed' } as const
 
   it('alerts once, and stays in the title until the takeaway is added, also without a stream', () => {
-    const tab = aTab(discussingTea())
+    const tab = aTab(attended(discussingTea()))
     tab.happen('mo', close)
     vi.advanceTimersByTime(minutes(60))
     tab.store.setConnectionState('asleep')
@@ -352,7 +353,7 @@ describe('the closing round', () => {
   })
 
   it('gives the moderator who closed the board only the title', () => {
-    const tab = aTab(discussingTea(), 'mo')
+    const tab = aTab(attended(discussingTea()), 'mo')
     tab.happen('mo', close)
     expect([tab.title, tab.alerts]).toEqual(['Add your takeaway', []])
   })
@@ -363,7 +364,7 @@ describe('the closing round', () => {
   })
 
   it('asks nothing on a board that is closed before its event', () => {
-    const tab = aTab(discussingTea())
+    const tab = aTab(attended(discussingTea()))
     postpone(tab)
     tab.happen('mo', close)
     expect([tab.title, tab.alerts]).toEqual(['', []])
