@@ -14,19 +14,16 @@ export type SeatClaim = {
   browser: string | null
 }
 
-/** Long enough for an event that is announced months ahead. */
-const seatSeconds = 180 * 86_400
-
 const macOf = (eventId: string, fields: string) => signWithSiteKey('seat-cookie', eventId, fields).subarray(0, 24)
 
-/** The Set-Cookie line for a seat. A browser has one for each event. The name `seat-…` is taken by the cookie of invitations. */
-export function makeSeatCookie(eventId: string, { rsvpId, generation, opensCall, browser }: SeatClaim): string {
-  const fields = [rsvpId, generation, Number(opensCall), browser ?? ''].join('.')
-  return setCookie(`rsvp-${eventId}`, `${fields}~${macOf(eventId, fields).toString('base64url')}`, seatSeconds)
-}
-
-export function expiredSeatCookie(eventId: string): string {
-  return setCookie(`rsvp-${eventId}`, '', 0)
+/**
+ * The Set-Cookie line for a seat. A browser has one for each event, until 30 days after it: a hundred of them would make
+ * its requests too large. The name `seat-…` is taken by the cookie of invitations.
+ */
+export function makeSeatCookie({ id, endsAt }: { id: string; endsAt: Date }, seat: SeatClaim): string {
+  const fields = [seat.rsvpId, seat.generation, Number(seat.opensCall), seat.browser ?? ''].join('.')
+  const seconds = (endsAt.getTime() - Date.now()) / 1000 + 30 * 86_400
+  return setCookie(`rsvp-${id}`, `${fields}~${macOf(id, fields).toString('base64url')}`, seconds)
 }
 
 /** The seat that a Cookie header names for this event, if its signature is right. */

@@ -82,14 +82,14 @@ export async function proposeTopicForMember(
   return done ?? refuseNoSuchBoard()
 }
 
-/** Merges a signed-in guest's participant into their member account. Returns whether the board may have changed. */
+/** On an open board, merges a signed-in guest's participant into their account. Returns whether the board may have changed. */
 export async function mergeSignedInGuest(
   claim: Claim,
   who: Identity | null,
   boardId: Id,
   board: Board,
 ): Promise<boolean> {
-  if (!who || who.seat || !findGuestToMerge(board, claim.guest, who.personId)) return false
+  if (!who || who.seat || board.stage === 'closed' || !findGuestToMerge(board, claim.guest, who.personId)) return false
 
   const claimed = await boardQueues().push(boardId, { type: 'claim', claim })
   return claimed.ok

@@ -25,7 +25,7 @@ export type { BoardPage } from '#lib/board/view/schemas'
 
 /**
  * Returns a board as this viewer sees it. First creates the board if it is missing, runs timers that are due, and
- * merges the viewer's guest participant into their member one if they have signed in since.
+ * merges the viewer's guest participant into their member one if they have signed in since, unless the board is closed.
  */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
@@ -73,6 +73,14 @@ export async function getSeatOnBoard(claim: Claim, boardId: Id): Promise<BoardSe
   const here = findParticipantByPersonId(board, personId)
   if (missedMeeting(board, here, who.checkedIn)) return null
   return { name, state: seatNeedsSignIn(board, here, seat) ? 'needs-sign-in' : 'named' }
+}
+
+/** The name of the guest who joined in a member's browser, and whom the closed board has not merged. Otherwise null. */
+export async function getGuestNameToMerge({ sessionId, guest }: Claim, boardId: Id): Promise<string | null> {
+  if (!sessionId || !guest) return null
+
+  const where = { boardId, id: guest, personId: null, removedAt: null }
+  return (await db().participant.findFirst({ where, select: { name: true } }))?.name ?? null
 }
 
 /** The event's slug. Null if no event has this code, or if the event is a draft and the actor is not an organizer. */

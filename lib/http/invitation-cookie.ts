@@ -7,10 +7,6 @@ export function makeInvitationCookie(event: { id: string; endsAt: Date }, token:
   return setCookie(`seat-${event.id}`, token, (event.endsAt.getTime() - Date.now()) / 1000 + 7 * 86_400)
 }
 
-export function expiredInvitationCookie(eventId: string): string {
-  return setCookie(`seat-${eventId}`, '', 0)
-}
-
 /** Reads the token in an event's seat cookie, without verifying it. */
 export function readInvitationCookie(header: string | null, eventId: string): string | null {
   return readCookie(header, `seat-${eventId}`)

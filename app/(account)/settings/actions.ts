@@ -1,15 +1,13 @@
 'use server'
 
 import { refresh } from 'next/cache'
-import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { forgetCurrentBrowser } from '#app/forget-current-browser'
 import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import type { ResendState } from '#components/people/address/resend-email-change-form.tsx'
 import type { ProfileState } from '#components/people/profile-form.tsx'
-import { cookieName } from '#lib/auth/cookies'
-import { cookiesToDeleteAtSignOut } from '#lib/auth/sign-out-cookies'
 import { setOwnRegularStatus } from '#lib/events/regulars/commands'
 import { setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
 import { regularSwitch } from '#lib/events/series/schema'
@@ -133,14 +131,6 @@ export async function endTheOthers(): Promise<void> {
 /** Signs out all devices. */
 export async function leaveEverywhere(): Promise<void> {
   await signOutEverywhere(await currentActor())
-  const jar = await cookies()
-  for (const name of cookiesToDeleteAtSignOut(jar.toString()))
-    jar.set(cookieName(name), '', {
-      path: '/',
-      httpOnly: true,
-      sameSite: 'lax',
-      maxAge: 0,
-      secure: cookieName('').startsWith('__Host-'),
-    })
+  await forgetCurrentBrowser()
   redirect(paths.home())
 }

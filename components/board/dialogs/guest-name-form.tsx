@@ -43,7 +43,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      {/* "Not you?" is hidden on a closed board and for members, because no one else could join then. */}
+      {/* Members sign out instead. No one can join a closed board, which has “I’m someone else” at its top. */}
       {staysHere ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">

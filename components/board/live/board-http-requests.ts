@@ -32,14 +32,9 @@ export function joinBoard(
   return awaitRequestOutcome(postJson(paths.api.boardParticipants(boardId), guest))
 }
 
-/** Signs this browser's guest out of the board, so that someone else can join from it. */
+/** Makes this browser forget its people, so that someone else can join from it. */
 export function leaveBoard(boardId: Id): Promise<Outcome> {
   return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId), {}))
-}
-
-/** Makes this browser forget whose link it has opened. Its guest stays. */
-export function forgetSeat(slug: string): Promise<Outcome> {
-  return awaitRequestOutcome(postJson(paths.api.forgetSeat(slug), {}))
 }
 
 async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {

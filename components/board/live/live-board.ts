@@ -357,8 +357,8 @@ export function createBoardLive(
     join,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
     endJoinPrompt: (): void => endJoinRequest(store.get().me !== null),
-    /** Makes this browser's guest and its seat one participant. */
-    mergeIntoSeat: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
+    /** Makes this browser's guest one participant with its seat or its member. */
+    mergeGuest: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
     /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
     start(): () => void {
       store.setPending(outbox.list(), false)

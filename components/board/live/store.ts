@@ -29,6 +29,8 @@ import type { AnnouncementKind } from './screen-reader-announcer.ts'
 /** Who is looking at the board. Members join on their first command or keystroke; visitors must join as guests. */
 export type Viewer = {
   member: { id: Id; name: string } | null
+  /** For a member on a closed board: the name of the guest who joined it in this browser. */
+  guestToMerge?: string | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */
   invitedName?: string | undefined
   /** The seat whose link a visitor has opened, as it was when the page loaded. */

@@ -1,9 +1,10 @@
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { forgetCallLink, rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
+import { rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
+import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 
 /**
- * Returns a function that makes this browser forget its guest and seat, so that someone else can join from it.
+ * Returns a function that makes this browser forget its people, so that someone else can join from it.
  * `keepsCall` is for whoever came by a guest's link, unlike the next user of a shared browser.
  */
 export function useLeaveBoard(place: string, { keepsCall }: { keepsCall: boolean }): () => Promise<void> {
@@ -12,9 +13,9 @@ export function useLeaveBoard(place: string, { keepsCall }: { keepsCall: boolean
     const outcome = await leaveBoard(boardId)
     if (!outcome.ok) return store.refuse(place, outcome.refusal)
 
+    deleteAllDrafts()
     const { seatCallPath } = store.get().viewer
     if (keepsCall && seatCallPath) rememberCallLink(boardId, seatCallPath + someoneElseSuffix)
-    else forgetCallLink(boardId)
 
     // Reload, so that no data of the previous guest stays on the page.
     location.reload()

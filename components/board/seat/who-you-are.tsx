@@ -1,9 +1,7 @@
 'use client'
 
-import type { ReactNode } from 'react'
-import { forgetSeat } from '#components/board/live/board-http-requests.ts'
+import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -14,17 +12,22 @@ import { useLeaveBoard } from './use-leave-board.ts'
 
 const place = 'seat'
 
-/** Tells a guest whose seat they have, or how to become one person with their other device. */
+/** Says who this browser is, if that may be someone else, or how to become one person with another device. */
 export function WhoYouAre({ slug }: { slug: string }): ReactNode {
-  const seat = useBoard(({ viewer }) => viewer.seat)
-  const isGuest = useBoard(({ me }) => me?.guest === true && !me.removed)
+  const { seat, member, guestToMerge } = useBoard(({ viewer }) => viewer)
+  const guestName = useBoard(({ me }) => (me?.guest ? me.name : null))
+  const isClosed = useBoard(({ view }) => view.stage === 'closed')
   // In the list of people, a guest is someone without a seat. The public view has no such list.
   const hasOnlyName = useBoard(({ me, index }) => index.people.get(me?.id ?? '')?.guest)
   const signIn = <a href={paths.signIn(paths.board(slug))} className="text-link" />
-  if (!isGuest || hasOnlyName === undefined) return null
 
-  if (!hasOnlyName) return seat ? <WhoseSeat name={seat.name} signIn={signIn} /> : null
-  return seat?.state === 'named' ? <MergeOffer name={seat.name} slug={slug} /> : <NamesakeHint signIn={signIn} />
+  if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} current={member.name} />
+  if (guestName === null) return null
+  if (hasOnlyName && seat?.state === 'named')
+    return <MergeOffer guest={guestName} name={seat.name} current={guestName} />
+  if (hasOnlyName === false && seat) return <WhoseSeat name={seat.name} signIn={signIn} />
+  if (isClosed) return <WhoseSeat name={guestName} signIn={signIn} />
+  return hasOnlyName ? <NamesakeHint signIn={signIn} /> : null
 }
 
 export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode }): ReactNode {
@@ -44,33 +47,41 @@ export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode })
   )
 }
 
-function MergeOffer({ name, slug }: { name: string; slug: string }): ReactNode {
-  const { mergeIntoSeat, store } = useBoardLive()
+/** Offers to merge this browser's `guest` with the seat or member `name`. Until then, the browser is `current`. */
+function MergeOffer({ guest, name, current }: { guest: string; name: string; current: string }): ReactNode {
+  const { mergeGuest, store } = useBoardLive()
+  const [isDeclined, setDeclined] = useState(false)
   const mayLoseVotes = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && me.votes.length > 0)
 
-  function reloadOrRefuse(outcome: Outcome): void {
+  async function merge(): Promise<void> {
+    const outcome = await mergeGuest(name)
     if (outcome.ok) location.reload()
     else store.refuse(place, outcome.refusal)
   }
 
   return (
-    <div className="board-seat needs-script">
-      <p className="wrap-anywhere">
-        {tRich('You opened the link of {name}. If that’s you, we’ll count you once.', {
-          name: <strong dir="auto">{name}</strong>,
-        })}
-      </p>
-      {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
-      <div className="flex flex-wrap gap-3">
-        <Button size="small" onClick={() => void mergeIntoSeat(name).then(reloadOrRefuse)}>
-          {t('That’s me')}
-        </Button>
-        <Button size="small" variant="secondary" onClick={() => void forgetSeat(slug).then(reloadOrRefuse)}>
-          {t('I’m someone else')}
-        </Button>
-      </div>
-      <RefusalMessage place={place} />
-    </div>
+    <>
+      {isDeclined ? null : (
+        <div className="board-seat needs-script">
+          <p className="wrap-anywhere">
+            {tRich('Someone joined as {guest} in this browser. If that was you, {name}, we’ll count you once.', {
+              guest: <strong dir="auto">{guest}</strong>,
+              name: <strong dir="auto">{name}</strong>,
+            })}
+          </p>
+          {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
+          <div className="flex flex-wrap gap-3">
+            <Button size="small" onClick={() => void merge()}>
+              {t('That’s me')}
+            </Button>
+            <Button size="small" variant="secondary" onClick={() => setDeclined(true)}>
+              {t('Keep separate')}
+            </Button>
+          </div>
+        </div>
+      )}
+      <WhoseSeat name={current} signIn={null} />
+    </>
   )
 }
 

@@ -70,7 +70,9 @@ export const participantBody = z.strictObject({
   merge: z
     .literal(true)
     .optional()
-    .describe('Merges the guest who joined from this client into the participant of the personal link.'),
+    .describe(
+      'Merges the guest who joined from this client into the participant of the personal link, or into the signed-in member. An open board does the latter by itself.',
+    ),
 })
 
 const topicRef = { id, topicId: id }

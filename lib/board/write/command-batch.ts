@@ -141,7 +141,7 @@ export class CommandBatch {
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
-    if (!moderator && this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
+    if (!moderator && this.#requiresAttendance(command, me) && !tookPart(attendee)) return refuse('did-not-take-part')
 
     const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
@@ -169,10 +169,12 @@ export class CommandBatch {
    * Whether only people who took part in the meeting may send this command. `take-over` after a private meeting is one:
    * it makes the sender acting moderator, which would let an outsider read the notes if the board is still open.
    */
-  #requiresAttendance({ type }: BoardCommand): boolean {
+  #requiresAttendance({ type }: BoardCommand, me: Participant | undefined): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
-    return stage === 'closed' && (type === 'rate' || (type === 'set-takeaway' && settings.notesHidden))
+    // Someone who hasn't joined is refused because the board is closed.
+    if (type === 'rate') return stage === 'closed' && me !== undefined
+    return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
   }
 
   /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */
@@ -198,7 +200,7 @@ export class CommandBatch {
     if (closed) return closed
     if (request.member && !who) return refuseSignedOut()
 
-    if (who) this.#claimGuest(who, claim)
+    if (who) this.#claimGuest(who, claim, request.merge)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     if (here) return this.#joinAgain(here, request, who)
 
@@ -248,7 +250,7 @@ export class CommandBatch {
     const admitted = this.#decide(command, { system: true }, hash, participantId, !watching)
     if (!admitted.ok) return admitted
 
-    if (guestId) this.#claimGuest(who, claim)
+    if (guestId) this.#claimGuest(who, claim, true)
     return ok({ ...this.#answer(participantId), joined: true })
   }
 
@@ -308,7 +310,10 @@ export class CommandBatch {
     return done
   }
 
-  #claimGuest(who: Identity, claim: Claim): void {
+  /** A closed board merges only if `isAsked`: whoever signs in after a meeting may be the next user of the browser. */
+  #claimGuest(who: Identity, claim: Claim, isAsked = false): void {
+    if (this.#board.stage === 'closed' && !isAsked) return
+
     const guest = findGuestToMerge(this.#board, claim.guest, who.personId)
     if (!guest) return
 

@@ -114,7 +114,7 @@ export async function invitationCookiesFor(
   if (!rsvp) return [invitation]
 
   const seat = { rsvpId: rsvp.id, generation: rsvp.generation, opensCall: false, browser: null }
-  return [invitation, makeSeatCookie(event.id, seat)]
+  return [invitation, makeSeatCookie(event, seat)]
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */

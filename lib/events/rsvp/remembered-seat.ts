@@ -1,11 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import {
-  expiredSeatCookie,
-  makeSeatCookie,
-  readSeatCookie,
-  type SeatClaim,
-  withEarlierAdmission,
-} from '#lib/auth/seat-cookie'
+import { makeSeatCookie, readSeatCookie, type SeatClaim, withEarlierAdmission } from '#lib/auth/seat-cookie'
 import { db } from '#lib/db/client'
 import type { RememberedSeat } from '#lib/events/invitations/view'
 import {
@@ -13,11 +7,7 @@ import {
   findSeatOfMeetingLink,
   resolveJoinLink,
 } from '#lib/events/meeting-links/meeting-links'
-import { noSuchEvent } from '#lib/events/rules'
 import { guestState } from '#lib/events/rules-guest-state'
-import { findEventBySlug } from '#lib/events/store'
-import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
-import { ok, type Result } from '#lib/result'
 import { findRsvpOfInvitationCookie, invitationStateOf } from './invitation.ts'
 
 /** The RSVP that a cookie or link names. Null once it has ended, or its links were revoked. */
@@ -57,36 +47,18 @@ export async function openSeatLink(
   if (!link) return null
 
   const seat = actor.kind === 'visitor' ? await findSeatOfMeetingLink(token, link.eventId) : null
-  return { slug: link.event.slug, cookie: seat && (await cookieThatNames(seat, cookies, link.eventId)) }
+  // Even a seat that has ended replaces the earlier one, or the board would open as the browser's last user.
+  const named = seat && withEarlierAdmission(seat, readSeatCookie(cookies, link.eventId))
+  return { slug: link.event.slug, cookie: named && makeSeatCookie(link.event, named) }
 }
 
-/** Null if the seat has ended, or if the browser takes part with another one: opening a pasted link must not end that. */
-async function cookieThatNames(seat: SeatClaim, cookies: string | null, eventId: string): Promise<string | null> {
-  if (!(await findActiveRsvp(seat, eventId))) return null
-
-  const earlier = readSeatCookie(cookies, eventId)
-  const isAdmittedAsOther = earlier?.browser && earlier.rsvpId !== seat.rsvpId
-  if (isAdmittedAsOther && (await findActiveRsvp(earlier, eventId))) return null
-
-  return makeSeatCookie(eventId, withEarlierAdmission(seat, earlier))
+/** The Set-Cookie line for a seat at the event with this id. */
+export async function seatCookieFor(id: string, seat: SeatClaim): Promise<string> {
+  return makeSeatCookie(await db().event.findUniqueOrThrow({ where: { id }, select: { id: true, endsAt: true } }), seat)
 }
 
-/** The Set-Cookie lines for “Not you?”. The RSVP stays. */
-export async function forgetSeatAtEvent(slug: string): Promise<Result<string[]>> {
-  const event = await findEventBySlug(slug)
-  if (!event || event.status === 'draft') return noSuchEvent()
-  return ok([expiredInvitationCookie(event.id), expiredSeatCookie(event.id)])
-}
-
-/** The Set-Cookie lines for “I’m someone else”. A browser that has another seat than this link's keeps it. */
-export async function forgetSeatOfMeetingLink(cookies: string | null, token: string): Promise<string[]> {
+/** Whether a visitor's browser remembers the guest whose link to the call this is. */
+export async function remembersGuestOfLink(actor: Actor, cookies: string | null, token: string): Promise<boolean> {
   const rsvp = await resolveJoinLink(db(), token)
-  if (!rsvp) return []
-
-  const { id, eventId, person } = rsvp
-  const invited = await findRsvpOfInvitationCookie(cookies, eventId)
-  return [
-    ...(invited?.email === person.email ? [expiredInvitationCookie(eventId)] : []),
-    ...(readSeatCookie(cookies, eventId)?.rsvpId === id ? [expiredSeatCookie(eventId)] : []),
-  ]
+  return rsvp !== null && (await getRememberedSeat(actor, cookies, rsvp.eventId))?.email === rsvp.person.email
 }

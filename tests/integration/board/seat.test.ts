@@ -53,7 +53,7 @@ function aBrowser(boardId: string) {
 
 /** A running meeting with one topic. Ana has a seat, and is signed in on her phone. */
 async function aMeeting(settings: Partial<Settings> = {}) {
-  const { id } = await anEvent({ startsAt: fromNow(-60_000), endsAt: fromNow(hour) })
+  const { id, endsAt } = await anEvent({ startsAt: fromNow(-60_000), endsAt: fromNow(hour) })
   const [mo, ana] = [await aMember('Mo', 'organizer'), await aMember('Ana')]
   const seat = { id: newId(), eventId: id, personId: ana.id, status: 'going', queuedAt: new Date() } as const
   const rsvp = await db().rsvp.create({ data: seat })
@@ -65,7 +65,7 @@ async function aMeeting(settings: Partial<Settings> = {}) {
   expect(await host.send({ type: 'change-settings', settings: { notesHidden: true, ...settings } })).toBe('accepted')
 
   const joinToken = makeToken(rsvp.id, fromNow(day), { ...meetingLinkTokenScope(rsvp), givesSeat: true })
-  const namedSeat = makeSeatCookie(id, { rsvpId: rsvp.id, generation: 0, opensCall: true, browser: null })
+  const namedSeat = makeSeatCookie({ id, endsAt }, { rsvpId: rsvp.id, generation: 0, opensCall: true, browser: null })
   const names = async () => (await host.see()).people.map(({ name }) => name).toSorted()
   const vote = { type: 'vote', topicId } as const
   return { id, mo, ana, rsvp, host, phone, laptop, vote, joinToken, namedSeat, names }

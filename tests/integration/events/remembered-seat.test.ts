@@ -6,10 +6,10 @@ import { invitationToken } from '#lib/events/invitations/mail'
 import { blockPerson } from '#lib/events/organize/commands-block-person'
 import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation, invitationCookiesFor } from '#lib/events/rsvp/invitation'
-import { forgetSeatAtEvent, getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
+import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { aMember, anEvent, codeOf, day, valued } from '#tests/support/factories'
+import { aMember, anEvent, day, valued } from '#tests/support/factories'
 
 /** Ana presses “Save my seat” without signing in. */
 async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {
@@ -41,12 +41,10 @@ it.each([
   expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 
-it('lasts until a week after the event, or until “Not you?”', async () => {
-  const { event, line, cookie } = await aSavedSeat()
+it('lasts until a week after the event', async () => {
+  const { event, line } = await aSavedSeat()
   const until = Date.now() + Number(/HttpOnly.*Max-Age=(\d+)/.exec(line)?.[1]) * 1000
   expect((until - event.endsAt.getTime()) / day).toBeCloseTo(7)
-  expect(valued(await forgetSeatAtEvent(event.slug))[0]).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
-  expect(codeOf(await forgetSeatAtEvent((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
 })
 
 it('counts for no other event, no forged token and no member', async () => {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { expiredSeatCookie, makeSeatCookie, readSeatCookie } from '#lib/auth/seat-cookie'
-import { cookiesToDeleteAtSignOut } from '#lib/auth/sign-out-cookies'
+import { makeSeatCookie, readSeatCookie } from '#lib/auth/seat-cookie'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { getPersonalCalendarFeed } from '#lib/events/calendar/feeds'
@@ -15,9 +14,9 @@ import {
   seatPathOf,
 } from '#lib/events/meeting-links/meeting-links'
 import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation, invitationCookiesFor } from '#lib/events/rsvp/invitation'
-import { forgetSeatOfMeetingLink, getRememberedSeat, openSeatLink } from '#lib/events/rsvp/remembered-seat'
+import { getRememberedSeat, openSeatLink, remembersGuestOfLink } from '#lib/events/rsvp/remembered-seat'
 import { getJoinDetailsByRsvpLink } from '#lib/events/venue/venue'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
 import { aMember, anEvent, aRequest, codeOf, day, fromNow, linkOf, valued } from '#tests/support/factories'
@@ -39,9 +38,7 @@ async function aCall() {
     })
     const token = seatPathOf(rsvp).replace('/seat/', '')
     const named = headerOf((await openSeatLink(visitor, null, token))?.cookie)
-    const admitted = headerOf(
-      makeSeatCookie(event.id, { rsvpId: rsvp.id, generation: 0, opensCall: true, browser: 'b' }),
-    )
+    const admitted = headerOf(makeSeatCookie(event, { rsvpId: rsvp.id, generation: 0, opensCall: true, browser: 'b' }))
     return { member, rsvp, token, named, admitted }
   }
 
@@ -61,35 +58,31 @@ describe('the link to the board', () => {
     expect(await openSeatLink(visitor, null, ana.token.slice(0, -9))).toBeNull()
   })
 
-  it('leaves an admitted browser its seat, until that seat ends', async () => {
-    const { event, ana, bo } = await aCall()
+  it('leaves an admitted browser its seat, until another guest’s link is opened', async () => {
+    const { ana, bo } = await aCall()
     const cookieAfter = async (token: string) => (await openSeatLink(visitor, ana.admitted, token))?.cookie
     expect(headerOf(await cookieAfter(ana.token))).toBe(ana.admitted)
-    expect(await cookieAfter(bo.token)).toBeNull()
-
-    valued(await cancelRsvpAsMember(ana.member, event.id))
     expect(headerOf(await cookieAfter(bo.token))).toBe(bo.named)
   })
 
-  it('is forgotten once the links are revoked, the guest is blocked, or someone signs out', async () => {
+  it('is forgotten once the links are revoked, or the guest is blocked', async () => {
     const { event, ana, bo } = await aCall()
     await db().rsvp.update({ where: { id: ana.rsvp.id }, data: { generation: 1 } })
     await db().person.update({ where: { id: bo.member.id }, data: { removedAt: new Date() } })
 
     for (const { named } of [ana, bo]) expect(await getRememberedSeat(visitor, named, event.id)).toBeNull()
-    expect(cookiesToDeleteAtSignOut(`other=1; ${ana.named}`)).toEqual(['session', `rsvp-${event.id}`])
   })
 })
 
-it('opens the call for someone else, checks no one in, and forgets only that seat', async () => {
-  const { event, ana, bo } = await aCall()
+it('opens the call for someone else, checks no one in, and knows whose seat the browser has', async () => {
+  const { ana, bo } = await aCall()
   for (const who of [{ someoneElse: true }, { actor: bo.member }])
     expect(valued(await checkInByMeetingLink(ana.token, who))).toEqual({ to: room })
 
   expect(await db().rsvp.count({ where: { cameAt: { not: null } } })).toBe(0)
   expect(await getMeetingLinkPageData(bo.member, ana.token)).toMatchObject({ name: 'Bo', signedIn: true })
-  expect(await forgetSeatOfMeetingLink(ana.admitted, ana.token)).toEqual([expiredSeatCookie(event.id)])
-  expect(await forgetSeatOfMeetingLink(bo.admitted, ana.token)).toEqual([])
+  expect(await remembersGuestOfLink(visitor, ana.admitted, ana.token)).toBe(true)
+  expect(await remembersGuestOfLink(visitor, bo.admitted, ana.token)).toBe(false)
 })
 
 describe.each([true, false])('a link that gives the seat: %s', (givesSeat) => {

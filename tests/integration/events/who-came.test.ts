@@ -132,7 +132,7 @@ describe('people who came last time', () => {
 })
 
 describe('after the board is closed', () => {
-  it('a guest who signs in keeps their notes and takeaway, and all votes stay', async () => {
+  it('a guest who signs in and presses “That’s me” keeps their notes and takeaway, and all votes stay', async () => {
     const { event, olga, close, came } = await aRunningEvent({ notesHidden: true })
     const gia = await aMember('Gia')
     const topicId = await aTopic(gia.claim, event.id)
@@ -142,6 +142,7 @@ describe('after the board is closed', () => {
     await close()
     accepted(await run(guest, event.id, { type: 'set-takeaway', text: 'Ask early' }))
     const both = { ...gia.claim, guest: guest.guest }
+    accepted(await joinBoard(both, event.id, { id: newId(), name: 'Gia', merge: true }, null))
     expect(accepted(await getBoard(both, event.id))).toMatchObject({
       me: { guest: false, takeaway: { text: 'Ask early' } },
       topics: [{ votes: 2 }],

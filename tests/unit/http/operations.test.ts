@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { expiredSeatCookie } from '#lib/auth/seat-cookie'
+import { makeSeatCookie } from '#lib/auth/seat-cookie'
 import { sessionCookie } from '#lib/auth/session'
 import { clearGuestCookie } from '#lib/board/context/guest-cookie'
 import { type Handler, operation } from '#lib/http/handler/api-operation'
@@ -88,7 +88,9 @@ describe('the document of the API', () => {
   it('names the cookies that the site sets', async () => {
     const { session, boardGuest, seat } = document.components.securitySchemes
     const boardId = crypto.randomUUID()
-    const lines = [await sessionCookie(boardId), clearGuestCookie(boardId), expiredSeatCookie(boardId)]
+    const claim = { rsvpId: boardId, generation: 0, opensCall: true, browser: null }
+    const seatCookie = makeSeatCookie({ id: boardId, endsAt: new Date() }, claim)
+    const lines = [await sessionCookie(boardId), clearGuestCookie(boardId), seatCookie]
 
     expect([session, boardGuest, seat].map((scheme) => scheme?.name?.replace('{boardId}', boardId))).toEqual(
       lines.map((line) => line.split('=')[0]),

@@ -13,6 +13,8 @@ export const GET = handle(readBoard, async ({ request, params: { boardId } }) =>
   const headers = new Headers({ 'cache-control': 'no-store' })
   const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
-  if (claim.guest !== null && board.value.me?.guest === false) headers.append('set-cookie', clearGuestCookie(boardId))
+  // On a closed board, a member may still press “That’s me”.
+  const isMerged = board.value.me?.guest === false && board.value.stage !== 'closed'
+  if (claim.guest !== null && isMerged) headers.append('set-cookie', clearGuestCookie(boardId))
   return Response.json(board.value, { headers })
 })

@@ -1,8 +1,9 @@
 import { joinMeeting } from '#lib/events/meeting-links/api'
 import { checkInByMeetingLink } from '#lib/events/meeting-links/meeting-links'
-import { forgetSeatOfMeetingLink } from '#lib/events/rsvp/remembered-seat'
+import { remembersGuestOfLink } from '#lib/events/rsvp/remembered-seat'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
+import { forgetBrowser } from '#lib/people/forget-browser'
 import { ok } from '#lib/result'
 
 /** Records that a guest came, and redirects to the call. */
@@ -13,7 +14,9 @@ export const POST = handleForm(
     const done = await checkInByMeetingLink(params.token, { actor, someoneElse })
     if (!done.ok) return done
 
-    const cookies = someoneElse ? await forgetSeatOfMeetingLink(request.headers.get('cookie'), params.token) : []
-    return ok({ to: done.value.to, json: done.value, cookies })
+    // Someone who has joined under their own name sends `someoneElse` with each return to the call, and must stay.
+    const header = request.headers.get('cookie')
+    const forgets = someoneElse && (await remembersGuestOfLink(actor, header, params.token))
+    return ok({ to: done.value.to, json: done.value, cookies: forgets ? await forgetBrowser(header) : [] })
   },
 )

@@ -9,13 +9,15 @@ import { TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
 import { TimeSpent } from '#components/board/closing/time-spent.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import type { BoardEvent } from '#components/board/parts/event-context.tsx'
+import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
 import type { Board } from '#lib/board/model/state'
-import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
+import { aBoard, act, attended, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 import { drawn } from './drawn.ts'
 import { atEvent } from './event.ts'
 
-const closed = (board: Board = discussingTea()) => act(board, by('mo'), { type: 'set-phase', phase: 'closed' })
+const closed = (board: Board = discussingTea()) =>
+  act(attended(board), by('mo'), { type: 'set-phase', phase: 'closed' })
 const rate = (board: Board, who: string, value: number) => act(board, by(who), { type: 'rate', value })
 
 function Rating(): ReactNode {
@@ -33,6 +35,17 @@ it('asks participants for a rating, with five radio buttons that are labeled at 
   expect(wordsOf(asked)).toContain('1 of 5 , Not really')
   expect(wordsOf(asked)).toContain('5 of 5 , Definitely')
   expect(wordsOf(asked)).not.toContain('answer 1 of 5')
+})
+
+it('asks someone who only joined ahead of the meeting for no rating and no takeaway', () => {
+  const board = act(discussingTea(), by('mo'), { type: 'set-phase', phase: 'closed' })
+  expect(wordsOf(shownTo('ana', board, ClosedPage, {}))).not.toMatch(/takeaway\?|worth your time/)
+})
+
+it('says who a guest is on the closed board, and offers to forget them', () => {
+  const line = (who: string, board: Board) => wordsOf(shownTo(who, board, WhoYouAre, { slug: 'tea' }))
+  expect(line('ana', closed())).toBe('You’re here as Ana . I’m someone else')
+  expect([line('ana', discussingTea()), line('bo', closed())]).toEqual(['', ''])
 })
 
 it('does not ask viewers who have not joined, but shows them the result', () => {

@@ -8,7 +8,7 @@ import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.t
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { readClaim } from '#lib/board/context/guest-cookie'
-import { getBoard, getSeatOnBoard } from '#lib/board/queries'
+import { getBoard, getGuestNameToMerge, getSeatOnBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { getMyMeetingLinkPath } from '#lib/events/meeting-links/meeting-links'
@@ -70,6 +70,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const rsvpState = seat?.state ?? event.mine?.state
   const viewer = {
     member,
+    guestToMerge: view.cancelled ? null : await getGuestNameToMerge(claim, event.id),
     invitedName: seat?.name,
     seat: await getSeatOnBoard(claim, event.id),
     seatCallPath: seat?.joinPath ?? null,

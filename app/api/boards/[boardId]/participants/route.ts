@@ -1,4 +1,4 @@
-import { makeSeatCookie, withEarlierAdmission } from '#lib/auth/seat-cookie'
+import { withEarlierAdmission } from '#lib/auth/seat-cookie'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
@@ -6,6 +6,7 @@ import { type Claim, clearGuestCookie, guestSetCookieHeaderOf, readClaim } from 
 import type { ParticipantBody } from '#lib/board/model/schema'
 import { findSeatOfMeetingLink, linkMeetingRsvpToParticipant } from '#lib/events/meeting-links/meeting-links'
 import { linkCookieRsvpToParticipant } from '#lib/events/rsvp/invitation'
+import { seatCookieFor } from '#lib/events/rsvp/remembered-seat'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 import {
@@ -39,7 +40,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
 
     const headers = new Headers({ 'cache-control': 'no-store' })
     if (claim.seat && seatBrowser) {
-      headers.append('set-cookie', makeSeatCookie(boardId, { ...claim.seat, browser: seatBrowser }))
+      headers.append('set-cookie', await seatCookieFor(boardId, { ...claim.seat, browser: seatBrowser }))
       if (claim.guest) headers.append('set-cookie', clearGuestCookie(boardId))
     } else if (guest && participantId) {
       headers.append('set-cookie', guestSetCookieHeaderOf(boardId, participantId))

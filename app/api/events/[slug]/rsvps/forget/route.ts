@@ -1,15 +1,20 @@
+import { visitor } from '#lib/auth/actor'
 import { forgetInvitation } from '#lib/events/invitations/api'
-import { forgetSeatAtEvent } from '#lib/events/rsvp/remembered-seat'
+import { getEvent } from '#lib/events/pages/queries'
+import { noSuchEvent } from '#lib/events/rules'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
+import { forgetBrowser } from '#lib/people/forget-browser'
 import { ok } from '#lib/result'
 
-/** Handles the “Not you?” button: clears the cookies with which this browser remembers a guest's seat. */
+/** Handles the “Not you?” button. */
 export const POST = handleForm(
   forgetInvitation,
   { name: 'rsvp-forget', back: ({ slug }) => paths.event(slug) },
-  async ({ params }) => {
-    const cookies = await forgetSeatAtEvent(params.slug)
-    return cookies.ok ? ok({ to: `${paths.event(params.slug)}#rsvp`, json: {}, cookies: cookies.value }) : cookies
+  async ({ params, request }) => {
+    if (!(await getEvent(visitor, params.slug))) return noSuchEvent()
+
+    const cookies = await forgetBrowser(request.headers.get('cookie'))
+    return ok({ to: `${paths.event(params.slug)}#rsvp`, json: {}, cookies })
   },
 )

@@ -1,0 +1,21 @@
+import { cookieName, setCookie } from '#lib/auth/cookies'
+import { actorOfCookieHeader } from '#lib/auth/session'
+import { signOut } from './commands.ts'
+
+/**
+ * Forgets a browser's people, so that its next user is none of them: ends its session, and returns the Set-Cookie lines
+ * that delete it, and the browser's guests, seats and invitations at all events. RSVPs and boards don't change.
+ */
+export async function forgetBrowser(cookies: string | null): Promise<string[]> {
+  await signOut(await actorOfCookieHeader(cookies))
+
+  const prefix = cookieName('')
+  const atEvents = (cookies ?? '')
+    .split(';')
+    .map((cookie) => cookie.trim())
+    .filter((cookie) => cookie.startsWith(prefix))
+    .flatMap((cookie) => /^(?:guest|rsvp|seat)-[0-9a-f-]{36}(?==)/.exec(cookie.slice(prefix.length)) ?? [])
+
+  // A seat's anonymous texts and the drafts of forms belong to the browser's id.
+  return ['session', 'browser', ...atEvents].map((name) => setCookie(name, '', 0))
+}
