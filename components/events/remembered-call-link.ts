@@ -12,6 +12,4 @@ export const someoneElseSuffix = '#someone-else'
 
 export const rememberCallLink = (eventId: string, path: string): void => storeTabDraft(storageKeyOf(eventId), path)
 
-export const forgetCallLink = (eventId: string): void => storeTabDraft(storageKeyOf(eventId), '')
-
 export const readRememberedCallLink = (eventId: string): string | null => readTabDraft(storageKeyOf(eventId))

@@ -49,7 +49,7 @@ export const cookies = perLanguage((): readonly KnownCookie[] => [
     purpose: t(
       'Remembers whose link you opened, so that you’re the same guest on every device. One for each event. “I’m someone else” deletes it.',
     ),
-    lasts: t('180 days'),
+    lasts: t('until 30 days after the event'),
   },
   {
     name: 'theme',
