@@ -35,6 +35,10 @@ export type Meeting = {
   declined: Set<string>
   /** Who said yes or no to “Show my name” for this event itself. */
   showsName: Map<string, boolean>
+  /** Who has canceled before the start. The board hears of it when the worker runs. */
+  withdrawn: Set<string>
+  /** The guests who signed in while the board was closed, and haven't pressed “That’s me”. */
+  unmerged: Set<string>
   /** The event after the step before. */
   before?: StoredEvent
 }
@@ -46,6 +50,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
     ...{ accepted: new Set(), declined: new Set(), showsName: new Map() },
+    ...{ withdrawn: new Set(), unmerged: new Set() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -67,7 +72,8 @@ export const tookPart = ({ active, checkedIn }: Meeting, name: string): boolean 
 
 /** Records that someone has joined the board or acted on it. */
 export function recordUse(world: World, event: StoredEvent, name: string): void {
-  const { active, early } = meetingOf(world, event)
+  const { active, early, withdrawn } = meetingOf(world, event)
+  withdrawn.delete(name)
   if (isOn(event)) active.add(name)
   else if (!isJoinOpen(event) && !isClosed(event) && event.board?.phase === 'discussing') early.add(name)
 }
@@ -84,9 +90,35 @@ export function recordAcceptedTopics(world: World, event: StoredEvent, shown: st
   for (const { text } of wordsIn(world, shown)) meetingOf(world, event).accepted.add(text)
 }
 
+export function isAddedAtDoor(event: StoredEvent | undefined, person: Person): boolean {
+  const rsvp = rsvpOf(event, person)
+  return Boolean(rsvp?.seatedFrom ?? rsvp?.doorName)
+}
+
 /** Whether a person wants their name on the event's page. */
-export function choseToBeNamed({ showsName, chathamHouse }: Meeting, person: Person): boolean {
-  return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse)
+export function choseToBeNamed({ showsName, chathamHouse, before: event }: Meeting, person: Person): boolean {
+  return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse && !isAddedAtDoor(event, person))
+}
+
+/** Canceling before the start takes back taking part, also for a guest in a browser with the same link. */
+function updateWithdrawals(world: World, before: StoredEvent, event: StoredEvent): void {
+  const { active, early, rated, checkedIn, withdrawn } = meetingOf(world, event)
+
+  for (const { name, account } of hasStarted(event) ? [] : world.users) {
+    const was = account && rsvpOf(before, account)
+    if (!was || was.status === 'cancelled' || rsvpOf(event, account)?.status !== 'cancelled') continue
+    const missedOffer = was.offeredUntil !== null && was.offeredUntil.getTime() <= Date.now()
+    if (missedOffer) continue
+
+    checkedIn.delete(name)
+    withdrawn.add(name)
+    const guest = world.users.find((one) => !one.account && one.guestIds.get(event.id) === was.participantId)
+    if (guest) withdrawn.add(guest.name)
+  }
+  if (!world.workerRuns) return
+
+  for (const name of withdrawn) for (const people of [active, early, rated]) people.delete(name)
+  withdrawn.clear()
 }
 
 /** A new start ends every “Can’t make it”. Any other change isn't sent to those people, even if they take it back later. */
@@ -112,6 +144,8 @@ export function recordMeetings(world: World): void {
     }
     if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
     if (meeting.before) updateDeclines(world, meeting.before, event)
+    if (meeting.before) updateWithdrawals(world, meeting.before, event)
+    if (!isClosed(event)) meeting.unmerged.clear()
     meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)

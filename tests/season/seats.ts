@@ -53,12 +53,27 @@ export async function takeSeat(
   return joined
 }
 
+/** Presses “I’m someone else” on a board, which makes the browser forget its people at all events. */
+export async function forget({ user, event }: UserScene): Promise<Result<unknown>> {
+  const done = await post(user, leaveRoute, { boardId: event.id })
+  if (user.cookies.size > 0) throw new Breach('Links: a browser forgets everyone', [...user.cookies.keys()].join())
+
+  user.link?.admittedTo.clear()
+  return done
+}
+
+/** A guest with only a name would lose all their boards by “I’m someone else”, so they use a private window for that. */
+export const inPrivateWindow = (scene: UserScene): UserScene => ({
+  ...scene,
+  user: { ...scene.user, cookies: new Map() },
+})
+
 /** Joins by name, as by the QR code, if “That’s me” must work afterwards. Returns whether it did. */
 export async function joinByNameFirst(scene: LinkScene): Promise<boolean> {
   const { world, user, event } = scene
   if (hasSeat(user, event) || barrierOf(scene) || !mustAdmit(scene)) return false
 
-  await post(user, leaveRoute, { boardId: event.id })
+  await forget(scene)
   const joined = await post(user, participantsRoute, { boardId: event.id }, { id: newId(), name: user.name })
   if (joined.ok) world.history.push('    they gave their name first, and press “That’s me”')
   return joined.ok

@@ -19,7 +19,7 @@ export type Standing = {
 export function standingOf(world: World, event: StoredEvent, user: User): Standing {
   const meeting = meetingOf(world, event)
   const appointed = isAppointed(event, user)
-  const isKnown = !user.link || hasSeat(user, event)
+  const isKnown = user.link ? hasSeat(user, event) : !meeting.unmerged.has(user.name)
   return {
     organizer: user.name === organizerName,
     appointed,

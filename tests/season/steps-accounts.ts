@@ -1,13 +1,14 @@
 import fc from 'fast-check'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { look } from '#tests/season/boards'
+import { join, look } from '#tests/season/boards'
+import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { invitationTokens } from '#tests/season/inbox'
-import { meetingOf } from '#tests/season/meetings'
+import { isClosed, meetingOf } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
-import { declineSeat } from '#tests/season/steps-links'
+import { withOthersLink } from '#tests/season/steps-links'
 import { isGuest, signIn } from '#tests/season/users'
 import { guestNames, isQuiet, names } from '#tests/season/world'
 import { aMember } from '#tests/support/factories'
@@ -23,7 +24,27 @@ export const guestSignsIn = userStep(
     scene.world.history.push(`    it is ${user.name}`)
     user.account = await aMember(user.name)
     await signIn(user.account)
+
+    for (const event of scene.world.events.filter(({ id }) => user.guestIds.has(id)))
+      if (isClosed(event)) meetingOf(scene.world, event).unmerged.add(user.name)
+      else await look({ ...scene, user, event })
     return look({ ...scene, user })
+  },
+)
+
+export const confirmGuest = userStep(
+  'A guest who has signed in presses “That’s me” on the closed board of EVENT',
+  ['organizer'],
+  {},
+  async (scene) => {
+    const { unmerged } = meetingOf(scene.world, scene.event)
+    const user = scene.world.users.find(({ name }) => unmerged.has(name))
+    if (!user || scene.event.status !== 'published') return null
+
+    const merged = await join({ ...scene, user }, { merge: true })
+    if (!merged.ok) throw new Breach('One person: “That’s me” works on a closed board', merged.failure.message)
+    unmerged.delete(user.name)
+    return merged
   },
 )
 
@@ -37,9 +58,7 @@ export const useForwarded = userStep(
     const [token] = from ? invitationTokens(from, event) : []
     if (!from || !token || user.account) return null
     user.forwarded = { token, from: from.name }
-    const done = await post(user, invitationRoute, { token }, fillInForm(scene))
-    await declineSeat(scene)
-    return done
+    return withOthersLink(scene, (browser) => post(browser, invitationRoute, { token }, fillInForm(scene)))
   },
 )
 

@@ -48,5 +48,5 @@ export const addByAddress = walkIn(
   'PERSON adds a walk-in with a member’s address at EVENT',
   absentName,
   absentName,
-  ...names.slice(3),
+  ...names,
 )

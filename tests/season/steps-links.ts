@@ -1,16 +1,15 @@
 import fc from 'fast-check'
-import { POST as leaveRoute } from '#app/api/boards/[boardId]/leave/route'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { POST as joinRoute } from '#app/api/join/[token]/route'
 import { join } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { invitationTokens, type Link, linksOf } from '#tests/season/inbox'
-import { joinByNameFirst, openSeatLink, pressJoin, takeSeat } from '#tests/season/seats'
+import { forget, inPrivateWindow, joinByNameFirst, openSeatLink, pressJoin, takeSeat } from '#tests/season/seats'
 import { pick, settle, type UserScene, userStep, which } from '#tests/season/step'
 import { castVote, proposeTopic } from '#tests/season/steps-board'
 import { fillInForm } from '#tests/season/steps-guests'
-import { hasActiveRsvp, hasSeat, laptopOf } from '#tests/season/users'
+import { hasActiveRsvp, hasSeat, laptopOf, type User } from '#tests/season/users'
 import { guestNames, rsvpOf } from '#tests/season/world'
 
 // Members read their emails on a laptop, where they aren't signed in.
@@ -81,7 +80,10 @@ export const joinAsSomeoneElse = userStep(
     const guest = findGuestWithLink(scene, 'j', which)
     if (!guest) return null
 
-    const called = await post(scene.user, joinRoute, { token: guest.token }, { someoneElse: true })
+    // The browser may remember this link's guest.
+    const hasOpenedLink = [...scene.user.cookies.keys()].some((name) => /-(?:rsvp|seat)-/.test(name))
+    const { user } = hasOpenedLink ? inPrivateWindow(scene) : scene
+    const called = await post(user, joinRoute, { token: guest.token }, { someoneElse: true })
     return called.ok ? join(scene) : called
   },
 )
@@ -94,15 +96,20 @@ export const openOthersTopics = userStep(
     const guest = findGuestWithLink(scene, 'seat', which)
     if (!guest) return null
 
-    await openSeatLink(scene.user, guest.token)
-    await declineSeat(scene)
+    await withOthersLink(scene, (user) => openSeatLink(user, guest.token))
     return join(scene)
   },
 )
 
-/** Presses “I’m someone else” on the board. Members and the board's guests need not, since they stay who they are. */
-export async function declineSeat({ user, event }: UserScene): Promise<void> {
-  if (!user.account && !user.guestIds.has(event.id)) await post(user, leaveRoute, { boardId: event.id })
+/** Uses a link, and presses “I’m someone else” on the board. Members and the board's guests need not: they stay who they are. */
+export async function withOthersLink<Done>(scene: UserScene, use: (user: User) => Promise<Done>): Promise<Done> {
+  const { user, event } = scene
+  if (user.account || user.guestIds.has(event.id)) return use(user)
+
+  const apart = inPrivateWindow(scene)
+  const done = await use(apart.user)
+  await forget(apart)
+  return done
 }
 
 function findSeatedBrowser({ world, event }: UserScene, at: number) {
@@ -134,5 +141,15 @@ export const proposeWithSeat = userStep(
   async (scene, { which, anonymous }) => {
     const user = findSeatedBrowser(scene, which)
     return user ? proposeTopic({ ...scene, user }, anonymous) : null
+  },
+)
+
+export const handOnLaptop = userStep(
+  'A guest presses “I’m someone else” on the board of EVENT, and their browser forgets all seats',
+  ['organizer'],
+  { which },
+  async (scene, { which }) => {
+    const user = findSeatedBrowser(scene, which)
+    return user ? forget({ ...scene, user }) : null
   },
 )

@@ -2,13 +2,15 @@ import fc from 'fast-check'
 import { createEvent } from '#lib/events/edit/commands'
 import { toEditableEvent } from '#lib/events/edit/view'
 import { assignRole } from '#lib/events/roles/commands-assign'
+import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
-import { hasStarted, isClosed, isJoinOpen, meetingOf } from '#tests/season/meetings'
+import { hasStarted, isClosed, isJoinOpen, meetingOf, tookPart } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
 import { edit, filledIn } from '#tests/season/steps-organizer'
+import { hasActiveRsvp } from '#tests/season/users'
 import { addDays, labelOf, names, periodOf, type StoredEvent } from '#tests/season/world'
 import { day, valued } from '#tests/support/factories'
 
@@ -44,6 +46,20 @@ export const delay = userStep(
     isAboutToStart(scene.event) && scene.event.startTime === '18:00'
       ? edit(scene, { startTime: '18:30', endTime: '19:30' }, { emailInvited: true })
       : null,
+)
+
+export const cancelAfterTakingPart = userStep(
+  'A guest who has taken part in EVENT cancels before its start',
+  ['organizer'],
+  {},
+  async ({ world, event }) => {
+    const meeting = meetingOf(world, event)
+    const person = world.people.find((one) => tookPart(meeting, one.name) && hasActiveRsvp(event, one))
+    if (!person || hasStarted(event)) return null
+
+    world.history.push(`    it is ${person.name}`)
+    return cancelRsvpAsMember(person, event.id)
+  },
 )
 
 export const copy = userStep('EVENT is copied', ['organizer'], {}, async ({ world, event }) => {

@@ -3,7 +3,7 @@ import { getGuestNames } from '#lib/events/guests/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { Breach } from '#tests/season/breach'
-import { meetingOf } from '#tests/season/meetings'
+import { isAddedAtDoor, meetingOf } from '#tests/season/meetings'
 import { type UserScene, userStep, weighted } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
 import { labelOf, names } from '#tests/season/world'
@@ -23,7 +23,8 @@ async function rsvpWith(scene: UserScene, { named, remembers }: Choice) {
   const done = await rsvpAsMember(person, event.id, { named, wasNamed, alwaysNamed, ...fillInForm(scene) })
   if (!done.ok) return done
 
-  const leftBothChecked = named && alwaysNamed && person.remembersName && !showsName.has(person.name)
+  const startedChecked = person.remembersName && !showsName.has(person.name) && !isAddedAtDoor(event, person)
+  const leftBothChecked = named && alwaysNamed && startedChecked
   if (!leftBothChecked) showsName.set(person.name, named)
   if (alwaysNamed !== undefined) person.remembersName = alwaysNamed
 

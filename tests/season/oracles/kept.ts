@@ -11,6 +11,7 @@ export function* kept({ world, readings }: Evidence): Iterable<Breach> {
   for (const { user, event, page } of boardsIn(readings)) {
     if (user.account?.blocked || (user.link && !page.me)) continue
     const meeting = meetingOf(world, event)
+    if (meeting.unmerged.has(user.name)) continue
     if (meeting.opened.has(user.name) && !page.me)
       yield new Breach('Kept: people stay who they were on a board', `${user.label}, ${labelOf(event)}`)
     // Someone who wrote a note before or after the meeting can't read private notes.

@@ -18,11 +18,12 @@ export function* onePerson({ world, readings }: Evidence): Iterable<Breach> {
 
 type Broken = Iterable<[rule: string, found: unknown]>
 
-function* heads(world: World, { event, page }: View): Broken {
+function* heads(world: World, { user, event, page }: View): Broken {
   const names = wordsIn(world, page.people).map(({ text }) => text)
   if (new Set(names).size < names.length) yield ['no one is listed twice', names]
 
-  const { onBoard } = meetingOf(world, event)
+  const { onBoard, unmerged } = meetingOf(world, event)
+  if (unmerged.has(user.name) && page.me) yield ['a closed board merges only after “That’s me”', page.me]
   if (page.counts.people > onBoard.size) yield ['no one is counted twice', [page.counts.people, ...onBoard]]
 }
 
