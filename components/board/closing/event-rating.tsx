@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { tookPart } from '#components/board/live/closed-board.ts'
+import { isAskedAboutMeeting } from '#components/board/live/closed-board.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -14,13 +14,13 @@ import { t } from '#lib/translation/t'
 const ratingValues = [1, 2, 3, 4, 5]
 const endLabels = perLanguage((): Readonly<Record<number, string>> => ({ 1: t('Not really'), 5: t('Definitely') }))
 
-/** Participants can rate the event for seven days after the board closes. */
+/** Those who took part can rate the event for seven days after the board closes. */
 export function useMayRate(): boolean {
   const { pageTime } = useBoardLive()
   const isInTime = useBoard(
     ({ view }) => !view.cancelled && view.closedAt !== null && pageTime - view.closedAt <= RATING_PERIOD_MS,
   )
-  return useBoard(tookPart) && isInTime
+  return useBoard(isAskedAboutMeeting) && isInTime
 }
 
 export function RatingScale(): ReactNode {

@@ -1,16 +1,22 @@
 import type { Instant, Meeting } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
+import { isModerator } from './people.ts'
 import { hasDiscussedTopic } from './stage-topics.ts'
 import type { BoardState } from './store.ts'
 
 /** Whether the viewer took part in the meeting, as the server has decided, and was not removed. */
-export function tookPart({ me }: BoardState): boolean {
+function tookPart({ me }: BoardState): boolean {
   return me?.tookPart === true && !me.removed
 }
 
+/** Whether to ask the viewer for a rating and a takeaway. The server also takes a moderator's, who may only have closed. */
+export function isAskedAboutMeeting(state: BoardState): boolean {
+  return tookPart(state) || (state.joined && isModerator(state))
+}
+
 export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {
-  return tookPart(state) && !state.view.notesWithheld && isClosingRoundOpen(state.view, now)
+  return isAskedAboutMeeting(state) && !state.view.notesWithheld && isClosingRoundOpen(state.view, now)
 }
 
 /** Whether people discussed a topic and closed the board once Join had opened, which may be before the start. */

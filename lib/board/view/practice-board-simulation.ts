@@ -129,8 +129,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
     const personId = isGuest(id) ? null : id
     return { type: 'joined' as const, participantId: id, personId, name: given, at: now }
   })
-  const attended = { type: 'attended' as const, participantId: practiceModeratorId, at: now }
-  return withFirstTopics([...joined, attended].reduce<Board>(evolveWithHiddenVotes, board), now)
+  return withFirstTopics(joined.reduce<Board>(evolveWithHiddenVotes, board), now)
 }
 
 /**

@@ -226,7 +226,9 @@ const me = z.strictObject({
   linesLeft: count,
   topics: z.array(id).describe('Their own topics, in order of `position`.'),
   thumb: z.enum(['up', 'sideways', 'down']).nullable(),
-  tookPart: flag.describe('They were checked in, or used the board during the meeting. Only then can they rate it.'),
+  tookPart: flag.describe(
+    'They were checked in, or used the board during the meeting. Others can’t rate it, unless they moderate.',
+  ),
   rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
   ratedElsewhere: flag.describe('They rated it in another browser, and aren’t signed in here, so `rating` is null.'),
   takeaway: z.strictObject({ id, text: z.string() }).exactOptional().describe('Their takeaway of the closing round.'),

@@ -37,9 +37,10 @@ it('asks participants for a rating, with five radio buttons that are labeled at 
   expect(wordsOf(asked)).not.toContain('answer 1 of 5')
 })
 
-it('asks someone who only joined ahead of the meeting for no rating and no takeaway', () => {
+it('asks someone who only joined ahead of the meeting for no rating and no takeaway, unless they moderate', () => {
   const board = act(discussingTea(), by('mo'), { type: 'set-phase', phase: 'closed' })
   expect(wordsOf(shownTo('ana', board, ClosedPage, {}))).not.toMatch(/takeaway\?|worth your time/)
+  expect(wordsOf(shownTo('mo', board, ClosedPage, {}))).toMatch(/takeaway\?.*worth your time/)
 })
 
 it('says who a guest is on the closed board, and offers to forget them', () => {
