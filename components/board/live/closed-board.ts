@@ -10,7 +10,7 @@ function tookPart({ me }: BoardState): boolean {
   return me?.tookPart === true && !me.removed
 }
 
-/** Whether to ask the viewer for a rating and a takeaway. The server also takes a moderator's, who may only have closed. */
+/** Whether to ask the viewer for a rating and a takeaway. A moderator may only have closed the board. */
 export function isAskedAboutMeeting(state: BoardState): boolean {
   return tookPart(state) || (state.joined && isModerator(state))
 }

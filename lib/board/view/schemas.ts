@@ -227,7 +227,7 @@ const me = z.strictObject({
   topics: z.array(id).describe('Their own topics, in order of `position`.'),
   thumb: z.enum(['up', 'sideways', 'down']).nullable(),
   tookPart: flag.describe(
-    'They were checked in, or used the board during the meeting. Others can’t rate it, unless they moderate.',
+    'They were checked in, or used the board during the meeting. The closed board asks only them and moderators to rate it.',
   ),
   rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
   ratedElsewhere: flag.describe('They rated it in another browser, and aren’t signed in here, so `rating` is null.'),

@@ -141,7 +141,7 @@ export class CommandBatch {
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
-    if (!moderator && this.#requiresAttendance(command, me) && !tookPart(attendee)) return refuse('did-not-take-part')
+    if (!moderator && this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
 
     const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
@@ -169,11 +169,9 @@ export class CommandBatch {
    * Whether only people who took part in the meeting may send this command. `take-over` after a private meeting is one:
    * it makes the sender acting moderator, which would let an outsider read the notes if the board is still open.
    */
-  #requiresAttendance({ type }: BoardCommand, me: Participant | undefined): boolean {
+  #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
-    // Someone who hasn't joined is refused because the board is closed.
-    if (type === 'rate') return stage === 'closed' && me !== undefined
     return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
   }
 

@@ -8,7 +8,7 @@ import { countUnthankedGuests } from '#lib/events/feedback/store'
 import { checkInByMeetingLink, seatPathOf } from '#lib/events/meeting-links/meeting-links'
 import { blockPerson } from '#lib/events/organize/commands-block-person'
 import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { accepted, aGuest, aTopic, codeOf, run } from '#tests/support/board'
+import { accepted, aGuest, aTopic, run } from '#tests/support/board'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, fromNow, hour, valued } from '#tests/support/factories'
 
@@ -44,7 +44,6 @@ async function aMeeting() {
       came: await hasAttended(db(), rsvp.id),
       readsNotes: !notesWithheld,
       isAskedToRate: me?.tookPart === true,
-      rates: codeOf(await run(claim, id, { type: 'rate', value: 1 })) === 'accepted',
     }
   }
 
@@ -53,8 +52,8 @@ async function aMeeting() {
 
 type Meeting = Awaited<ReturnType<typeof aMeeting>>
 
-const absent = { count: 2, came: false, readsNotes: false, isAskedToRate: false, rates: false }
-const present = { count: 3, came: true, readsNotes: true, isAskedToRate: true, rates: true }
+const absent = { count: 2, came: false, readsNotes: false, isAskedToRate: false }
+const present = { count: 3, came: true, readsNotes: true, isAskedToRate: true }
 
 const waysToCancel: Record<string, (meeting: Meeting) => Promise<unknown>> = {
   'as a member': async ({ hana, id }) => valued(await cancelRsvpAsMember(hana, id)),
@@ -104,7 +103,7 @@ it('counts someone who is checked in after all', async () => {
   valued(await cancelRsvpAsMember(hana, id))
   valued(await checkIn(olga, id, { personId: hana.id, came: true }))
 
-  expect(await outcome()).toMatchObject({ came: true, readsNotes: true, isAskedToRate: true, rates: true })
+  expect(await outcome()).toMatchObject({ came: true, readsNotes: true, isAskedToRate: true })
 })
 
 it('also takes back what they did under only a name, in a browser with their link', async () => {

@@ -6,12 +6,10 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { aBoard, accepted, aMember, aTopic, codeOf, run } from '#tests/support/board'
-import { fromNow, hour } from '#tests/support/factories'
 
 /** A closed board with two remaining topics and the participants Ana, Bo and Cy. */
 async function closedBoard() {
   const boardId = await aBoard()
-  await db().event.update({ where: { id: boardId }, data: { startsAt: fromNow(-60_000), endsAt: fromNow(hour) } })
   const mo = await aMember('Mo', 'organizer')
   const people = await Promise.all(['Ana', 'Bo', 'Cy'].map((name) => aMember(name)))
   for (const { claim } of people) accepted(await joinBoard(claim, boardId, { id: newId(), name: 'x' }, null))

@@ -67,13 +67,13 @@ it('does not count being done with voting, which an early voter’s page says by
   expect(await reads(early)).toBe(false)
 })
 
-it('takes no rating from an early voter, and does not count joining again once the board is closed', async () => {
+it('does not count rating the meeting, or joining again, once the board is closed', async () => {
   const { id, startIn, setPhase, reads } = await aPrivateMeeting()
   const early = await aGuest(id)
   await startIn(-60_000)
   await setPhase('closed')
+  accepted(await run(early, id, { type: 'rate', value: 5 }))
   accepted(await joinBoard(early, id, { id: newId(), name: 'Bo' }, null))
-  expect(codeOf(await run(early, id, { type: 'rate', value: 5 }))).toBe('did-not-take-part')
   expect(await reads(early)).toBe(false)
 })
 

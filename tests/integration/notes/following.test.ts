@@ -45,9 +45,7 @@ it.each(Object.entries(changes))('drafts the notes of a closed board again after
 })
 
 it('enqueues nothing for a rating', async () => {
-  const { eventId, zora, rooms, send, close } = await aRunningMeeting()
-  await db().event.update({ where: { id: eventId }, data: { startsAt: fromNow(-60_000), endsAt: fromNow(hour) } })
-  await send({ type: 'add-line', topicId: rooms, kind: 'note', text: 'I was here' }, zora)
+  const { eventId, zora, close } = await aRunningMeeting()
   await close()
   const before = await jobs()
   accepted(await run(zora.claim, eventId, { type: 'rate', value: 4 }))

@@ -131,8 +131,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
     send: ({ somebody }) => ({ participantId: somebody }),
   },
   'end-moderator': { cells: refusing('does-not-moderate'), send: ({ somebody }) => ({ participantId: somebody }) },
-  // The event is still to come, so no one has taken part. `canceling.test` rates with someone who has.
-  rate: { cells: `not-joined ${'did-not-take-part '.repeat(4)}200 200`, on: 'closed', send: () => ({ value: 4 }) },
+  rate: { cells: participants, on: 'closed', send: () => ({ value: 4 }) },
   'set-takeaway': { cells: participants, on: 'closed', send: () => ({ text: 'Brew it longer.' }) },
   'remove-takeaway': { cells: `not-joined ${'no-such-line '.repeat(6)}`, on: 'closed' },
   'drop-topic': { cells: moderators, on: 'closed', send: ({ theirs }) => ({ topicId: theirs }) },
