@@ -8,7 +8,17 @@ import { storedWithRows, withRowsAnswer, withRowsInput } from './schema-with.ts'
 // The settings of events and series. docs/recipes.md explains how to add one.
 
 /** The groups of settings, as listed in the API's `ownFields` and `keeps`. `link` doesn't apply to events in person. */
-export const settingGroups = ['title', 'summary', 'time', 'place', 'link', 'seats', 'roles', 'cover'] as const
+export const settingGroups = [
+  'title',
+  'summary',
+  'time',
+  'place',
+  'link',
+  'seats',
+  'roles',
+  'cover',
+  'privacy',
+] as const
 export type SettingGroup = (typeof settingGroups)[number]
 
 type Definition = {
@@ -37,7 +47,7 @@ const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
 const textOrNull = { answer: text.answer.optional(), stored: storableText(600).nullable(), initial: null }
 const countOrNull = { answer: count.answer.optional(), stored: count.stored.nullable(), initial: null }
 
-const yesOrNo = (error: LazyText) => z.union([z.boolean(), z.stringbool()], { error })
+export const yesOrNo = (error: LazyText) => z.union([z.boolean(), z.stringbool()], { error })
 const integerUpTo = (most: number, error = tLater('Enter a number from 0 to {max}.', { max: most })) =>
   z.coerce.number({ error }).int({ error }).min(0, { error }).max(most, { error })
 

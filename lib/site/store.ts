@@ -4,7 +4,7 @@ import { asPrismaJson } from '#lib/db/json'
 import { env } from '#lib/env'
 import { languageOf } from '#lib/language'
 import { paths } from '#lib/paths'
-import { mapBoardSettings } from './schema-board-defaults.ts'
+import { defaultBoard, mapBoardSettings } from './schema-board-defaults.ts'
 import {
   type BoardDefaults,
   emptyText,
@@ -50,6 +50,10 @@ export async function readSite(tx: Tx): Promise<SiteView | null> {
     revision,
     board,
   }
+}
+
+export async function readBoardDefaults(tx: Tx): Promise<BoardDefaults> {
+  return (await readSite(tx))?.board ?? defaultBoard
 }
 
 export async function readSiteTexts(tx: Tx): Promise<SiteTexts> {

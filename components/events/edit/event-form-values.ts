@@ -1,5 +1,6 @@
 import { mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
+import { admissionLabels } from '#components/site/board-settings-fields.tsx'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { questionsToFormRows } from '#lib/events/edit/rules-rsvp-questions'
 import type { ManagedEvent } from '#lib/events/pages/queries'
@@ -10,6 +11,7 @@ import { type EventSettings, eventSettings, mapSettings } from '#lib/events/sche
 import { type EventView, modeLabel } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
+import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
@@ -96,6 +98,7 @@ export const eventFieldLabels = perLanguage(
 )
 
 function valueLabel(name: string, value: string): string | null {
+  if (name === 'admission') return t('“{text}”', { text: admissionLabels()[value as Admission] })
   if (name !== 'with') return name === 'mode' ? modeLabel(value as EventMode) : null
   const rows: WithRow[] = JSON.parse(value || '[]')
   return (

@@ -5,6 +5,7 @@ import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/ev
 import type { SeriesAction } from '#components/events/series/series-form-values.ts'
 import { SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
+import { SeriesPrivacyFields } from '#components/events/series/series-privacy.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import type { Suggestion } from '#components/ui/autocomplete-input.tsx'
@@ -14,6 +15,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { describePattern } from '#lib/events/recurrence/rules'
+import { privacyNames } from '#lib/events/series/rules-privacy'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-event-change.tsx'
@@ -58,7 +60,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
           <CollapsibleFields
             title={t('Repeat')}
             summary={seriesId ? t('In a series') : describeRecurrence(live)}
-            open={hasError('repeat', ...seriesOptionNames)}
+            open={hasError('repeat', ...seriesOptionNames, ...privacyNames)}
           >
             {id ? (
               <p>
@@ -82,6 +84,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
                 />
                 <div className="grid gap-5 group-has-[option[value=never]:checked]/repeat:hidden">
                   <SeriesOptions fields={fields} />
+                  <SeriesPrivacyFields fields={fields} />
                 </div>
               </div>
             )}

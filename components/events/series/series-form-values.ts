@@ -8,7 +8,10 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { dayAfter, localDateOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/pages/queries'
 import { monthlyPatternOf, patternOf } from '#lib/events/recurrence/rules'
+import { formatSettingNames } from '#lib/events/recurrence/rules-inherited-settings'
+import type { SeriesPrivacy } from '#lib/events/rules-inherited-privacy'
 import type { ManagedSeries } from '#lib/events/series/queries'
+import { privacyNames } from '#lib/events/series/rules-privacy'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
@@ -31,7 +34,12 @@ export function seriesToFormValues(series: ManagedSeries): FormValues {
     inviteDays: String(series.inviteDays ?? ''),
     ahead: String(series.ahead),
     publishes: String(series.publishes),
+    ...privacyToFormValues(series),
   }
+}
+
+export function privacyToFormValues({ chathamHouse, notesHidden, admission }: SeriesPrivacy): FormValues {
+  return { chathamHouse: chathamHouse ? 'on' : 'off', notesHidden: notesHidden ? 'on' : 'off', admission }
 }
 
 /** The initial values of a new series: from the event to repeat (`repeated`), or else from the latest event. */
@@ -60,4 +68,5 @@ export const seriesFieldLabels = perLanguage(() => ({
   until: t('last date'),
   inviteDays: t('number of days for invitations'),
   ahead: t('number of upcoming events'),
+  ...Object.fromEntries(privacyNames.map((name) => [name, formatSettingNames([name])])),
 }))

@@ -14,11 +14,13 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
 import { type repeats, weekdayNames } from '#lib/events/recurrence/rules'
+import { privacyNames } from '#lib/events/series/rules-privacy'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import type { SeriesAction } from './series-form-values.ts'
 import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
+import { describeSeriesPrivacy, SeriesPrivacyFields } from './series-privacy.tsx'
 
 type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
@@ -55,13 +57,22 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
         </>
       }
       options={(live) => (
-        <CollapsibleFields
-          title={t('Series')}
-          summary={describeInvitationTiming(live)}
-          open={fields.hasError(...seriesOptionNames)}
-        >
-          <SeriesOptions fields={fields} />
-        </CollapsibleFields>
+        <>
+          <CollapsibleFields
+            title={t('Series')}
+            summary={describeInvitationTiming(live)}
+            open={fields.hasError(...seriesOptionNames)}
+          >
+            <SeriesOptions fields={fields} />
+          </CollapsibleFields>
+          <CollapsibleFields
+            title={t('Board privacy')}
+            summary={describeSeriesPrivacy(live)}
+            open={fields.hasError(...privacyNames)}
+          >
+            <SeriesPrivacyFields fields={fields} />
+          </CollapsibleFields>
+        </>
       )}
     >
       {() => (

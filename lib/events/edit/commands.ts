@@ -9,7 +9,7 @@ import { lockAndComputeEventChanges } from '#lib/events/changes/commands-compute
 import { saveCoverAndVenue } from '#lib/events/changes/cover-venue'
 import type { Choices } from '#lib/events/changes/schema'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
-import { inheritPrivacy, readPrivacyOfEvent, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
+import { inheritPrivacy, readPrivacyOfEvent } from '#lib/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
@@ -144,7 +144,6 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     const { event, now } = seats
     if (event.status !== 'draft')
       return fail('conflict', 'not-a-draft', t('Only drafts can be deleted. Cancel or unpublish this event instead.'))
-    const privacy = series && (await readPrivacyOfSeries(tx, series.id))
     const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
@@ -152,7 +151,6 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
         tx,
         await setSkippedDates(tx, series.id, [...series.skipped, event.seriesDate]),
         now,
-        privacy,
       )
     await recordAuditEntry(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)

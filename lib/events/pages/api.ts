@@ -10,6 +10,7 @@ import {
   seriesDateActionBody,
   seriesEditBody,
   seriesPreviewBody,
+  seriesPrivacy,
   seriesStatusBody,
 } from '#lib/events/series/schema'
 import { operation } from '#lib/http/handler/api-operation'
@@ -188,6 +189,7 @@ const editableSeries = z.strictObject({
   ahead: count,
   publishes: z.boolean(),
   inviteDays: count.nullable(),
+  ...seriesPrivacy.shape,
   dates: z.array(seriesDate),
 })
 
@@ -258,7 +260,7 @@ export const createSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture and privacy they get.',
+    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture they get. `chathamHouse`, `notesHidden` and `admission` default to that event’s, or else to the site’s. Where the site’s default is stricter, events get that.',
   body: newSeriesBody,
   examples: [exampleSeries],
   answers: { 200: z.strictObject({ id: z.uuid() }) },
@@ -284,7 +286,7 @@ export const readSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Returns a series with its upcoming dates. `ownSettings` names what someone changed on one event alone, and `ownFields` the groups of these settings.',
+    'Returns a series with its upcoming dates. `ownSettings` names what someone changed on one event alone, or where its privacy differs, and `ownFields` the groups of these settings.',
   params: seriesParams,
   answers: { 200: editableSeries },
   refusals: { ...organizerRefusals, 404: ['no-such-series'] },
@@ -296,7 +298,7 @@ export const editSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Replaces a series. Leaving out `summary`, `until`, `place`, `joinUrl` or `capacity` clears it, as does leaving out `onlineSeats` while you send `separateSeats`. Other settings stay if they are left out, and null or an empty string clears them. Its upcoming events follow, except for what someone changed on one of them. `emailGuests`, `emailInvited`, `note` and `samePlace` work as for an event. Send the `revision` that you read.',
+    'Replaces a series. Leaving out `summary`, `until`, `place`, `joinUrl` or `capacity` clears it, as does leaving out `onlineSeats` while you send `separateSeats`. Other settings stay if they are left out, and null or an empty string clears them. `chathamHouse`, `notesHidden` and `admission` stay too, and can’t be cleared. Its upcoming events follow, except for what someone changed on one of them. An event that has topics never gets less private. `emailGuests`, `emailInvited`, `note` and `samePlace` work as for an event. Send the `revision` that you read.',
   params: seriesParams,
   body: seriesEditBody,
   examples: [{ ...exampleSeries, revision: 0 }],

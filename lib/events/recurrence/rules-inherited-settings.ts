@@ -21,6 +21,9 @@ const settings = {
   mode: { group: 'place', words: { own: tLater('format') } },
   ...others,
   cover: { group: 'cover', words: { own: tLater('cover picture') } },
+  chathamHouse: { group: 'privacy', words: { own: tLater('Chatham House setting') } },
+  notesHidden: { group: 'privacy', words: { own: tLater('setting for private notes') } },
+  admission: { group: 'privacy', words: { own: tLater('setting for who can join') } },
 } as const
 
 export type OwnSetting = keyof typeof settings
@@ -28,11 +31,11 @@ export const ownSettingNames = Object.keys(settings) as OwnSetting[]
 
 type Field = keyof SeriesFields | 'date'
 
-/** The columns that make up a setting, and change together. Empty for the cover, which lib/events/pictures saves. */
+/** The columns that make up a setting, and change together. Empty for the cover and privacy, which are saved apart. */
 function columnsOfSetting(name: OwnSetting): Field[] {
   if (name === 'time') return ['startTime', 'endTime', 'timeZone']
   if (name === 'onlineSeats') return ['separateSeats', 'onlineSeats']
-  return name === 'cover' ? [] : [name]
+  return ['cover', 'privacy'].includes(settings[name].group) ? [] : [name as Field]
 }
 
 /**

@@ -1,5 +1,6 @@
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
+import type { SeriesPrivacy } from '#lib/events/rules-inherited-privacy'
 import type { CoverColumns } from '#lib/events/store'
 import { isUpcoming } from '#lib/events/store'
 import type { SeriesFields } from './rules.ts'
@@ -12,7 +13,7 @@ export type SeriesRow = SeriesFields & {
   ahead: number
   publishes: boolean
   inviteDays: number | null
-}
+} & Partial<SeriesPrivacy>
 
 export async function createSeries(
   tx: Tx,

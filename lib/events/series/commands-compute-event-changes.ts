@@ -23,6 +23,8 @@ import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings } from '#lib
 import { ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { missingSeriesDatesOf } from './commands-create-events.ts'
+import { computePrivacyChanges } from './commands-privacy.ts'
+import type { PrivacyChange } from './rules-privacy.ts'
 import type { SeriesInput } from './schema.ts'
 import type { SeriesPlan } from './view.ts'
 
@@ -68,6 +70,8 @@ export type SeriesChanges = {
   /** How many events have no date under the edited rule but can't be deleted, and so stay. */
   kept: number
   exceptions: SeriesPlan['exceptions']
+  /** The new privacy of the events that haven't begun, also of skipped and canceled ones. */
+  privacy: PrivacyChange[]
 }
 
 export const emptySeriesChanges = (): SeriesChanges => ({
@@ -77,12 +81,13 @@ export const emptySeriesChanges = (): SeriesChanges => ({
   removed: [],
   kept: 0,
   exceptions: [],
+  privacy: [],
 })
 
 /**
  * Computes how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
  * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
- * restored.
+ * restored, except for privacy.
  */
 export async function computeSeriesEventChanges(
   tx: Tx,
@@ -102,7 +107,9 @@ export async function computeSeriesEventChanges(
   const moved = (day: string) => moves?.get(day) ?? day
   const changedSettings = findChangedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesWithSamePrefix(tx, next.title)
-  const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved) }
+  const laterIds = events.filter(({ startsAt }) => startsAt > now).map(({ id }) => id)
+  const privacy = await computePrivacyChanges(tx, series, next, laterIds)
+  const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved), privacy }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
   for (const event of upcoming) {
     const { id } = event
@@ -120,15 +127,17 @@ export async function computeSeriesEventChanges(
     const { title, startsAt, endsAt, timeZone } = row.value
     const isChanged = findChangedSettings(event, row.value).length > 0
     if (isChanged) plan.changes.push({ event, row: row.value })
-    if (keeps.some((name) => isChanged || changedSettings.includes(name)))
+    const ownPrivacy = privacy.find((change) => change.id === id)?.keeps ?? []
+    const own = [...keeps, ...ownPrivacy]
+    if (ownPrivacy.length > 0 || keeps.some((name) => isChanged || changedSettings.includes(name)))
       plan.exceptions.push({
         id,
         title,
         startsAt: startsAt.toISOString(),
         timeZone,
-        keeps: settingGroupsOf(keeps),
-        ownSettings: keeps,
-        ownSettingsText: formatSettingNames(keeps),
+        keeps: settingGroupsOf(own),
+        ownSettings: own,
+        ownSettingsText: formatSettingNames(own),
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }

@@ -5,7 +5,6 @@ import { storeEventUids } from '#lib/events/calendar/calendar-uids'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges } from '#lib/events/changes/commands'
 import { computeSeriesTitleNumbers } from '#lib/events/changes/commands-compute-changes'
-import { inheritPrivacy, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { isSkippedOrCanceled } from '#lib/events/recurrence/rules'
 import type { SeriesDay } from '#lib/events/recurrence/rules-event-dates'
@@ -13,11 +12,14 @@ import { upcomingStartAndEndOf } from '#lib/events/recurrence/rules-event-dates'
 import * as store from '#lib/events/recurrence/store'
 import { enqueueSeatRegulars } from '#lib/events/regulars/commands'
 import { eventRowFromInput } from '#lib/events/rules-event-row'
-import type { InheritedPrivacy } from '#lib/events/rules-inherited-privacy'
+import { stricterSeriesPrivacyOf } from '#lib/events/rules-inherited-privacy'
 import { withRowsOf } from '#lib/events/rules-with'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow } from '#lib/events/store'
 import { newId } from '#lib/ids'
+import { readBoardDefaults } from '#lib/site/store'
+import { seriesPrivacyOf } from './rules-privacy.ts'
+import { saveDatePrivacy } from './store-privacy.ts'
 
 /** The dates that start after `now`, in order, except those where daylight saving skips the start or end. */
 export function* upcomingDays(
@@ -53,21 +55,14 @@ export function missingSeriesDatesOf(series: Series, events: readonly Slot[], no
 /**
  * Creates the upcoming events that a series lacks, and returns their ids. Idempotent. The caller must lock the series
  * and its events.
- * @param inherited - their privacy, by default that of the latest event. A caller that deletes events reads it first.
  */
-export async function createMissingSeriesEvents(
-  tx: Tx,
-  series: Series,
-  now: Date,
-  inherited?: InheritedPrivacy | null,
-): Promise<string[]> {
+export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date): Promise<string[]> {
   const days = missingSeriesDatesOf(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await computeSeriesTitleNumbers(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
-  const privacy = inherited ?? (await readPrivacyOfSeries(tx, series.id))
-  for (const day of added) made.push(await createOccurrence(tx, series, day, privacy, now))
+  for (const day of added) made.push(await createOccurrence(tx, series, day, now))
   return made
 }
 
@@ -75,7 +70,6 @@ async function createOccurrence(
   tx: Tx,
   series: Series,
   { date, title }: { date: string; title: string },
-  privacy: InheritedPrivacy | null,
   now: Date,
 ): Promise<string> {
   const row = eventRowFromInput({
@@ -92,7 +86,8 @@ async function createOccurrence(
   const { id: seriesId, coverId, coverAlt } = series
   if (!(await createEvent(tx, { ...row.value, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
-  await inheritPrivacy(tx, id, privacy)
+  const privacy = stricterSeriesPrivacyOf(series, await readBoardDefaults(tx))
+  await saveDatePrivacy(tx, { id, privacy, given: seriesPrivacyOf(series) })
   await storeEventUids(tx, calendarHost(), id)
   if (series.publishes) {
     await publishEventRow(tx, id, now)

@@ -6,7 +6,6 @@ import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events
 import { saveCoverAndVenue } from '#lib/events/changes/cover-venue'
 import type { Choices } from '#lib/events/changes/schema'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
-import { readPrivacyOfEvent, readPrivacyOfSeries } from '#lib/events/commands-inherited-privacy'
 import { startDueAnnouncements } from '#lib/events/invitations/commands'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
@@ -20,7 +19,9 @@ import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from 
 import { t } from '#lib/translation/t'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import { createMissingSeriesEvents } from './commands-create-events.ts'
+import { readPrivacyOfNewSeries } from './commands-privacy.ts'
 import type { SeriesInput } from './schema.ts'
+import { lockBoardsOfLaterDates, saveDatePrivacy } from './store-privacy.ts'
 
 /** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
 export async function createSeries(
@@ -34,9 +35,9 @@ export async function createSeries(
   if (!row.ok) return row
   return runTransactionOrRollBack(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
-    const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
-    const privacy = copyOf ? await readPrivacyOfEvent(tx, copyOf) : null
-    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx), privacy)
+    const privacy = await readPrivacyOfNewSeries(tx, copyOf)
+    const series = await store.createSeries(tx, { ...privacy, ...row.value, ...cover, id: newId() })
+    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx))
     if (made.length === 0) return allDatesPassed()
     await setSeriesOwnerIfNone(tx, series.id, actor)
     await startDueAnnouncements(tx, { seriesId: series.id })
@@ -66,14 +67,15 @@ export async function editSeries(
     if (series.revision !== revision) return editConflict(t('Someone else just saved this series.'))
     const next = toSeriesRow(input, series)
     if (!next.ok) return next
+    await lockBoardsOfLaterDates(tx, id, now)
     const plan = await computeSeriesEventChanges(tx, series, next.value, now)
     if (!plan.ok) return plan
-    const { changes, events, removed, skipped } = plan.value
-    const privacy = await readPrivacyOfSeries(tx, id)
+    const { changes, events, removed, skipped, privacy } = plan.value
+    for (const change of privacy) await saveDatePrivacy(tx, change)
     await applyChanges(tx, actor, removed)
     await store.setSeriesDateOfEvents(tx, events)
     await applyChanges(tx, actor, changes, choices)
-    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now, privacy)
+    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
     await setSeriesOwnerIfNone(tx, id, actor)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })

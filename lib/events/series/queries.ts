@@ -13,18 +13,24 @@ import { isSkippedOrCanceled, patternOf } from '#lib/events/recurrence/rules'
 import { overriddenSettingsOf, settingGroupsOf } from '#lib/events/recurrence/rules-inherited-settings'
 import * as store from '#lib/events/recurrence/store'
 import { noSuchSeries } from '#lib/events/rules'
+import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#lib/events/rules-inherited-privacy'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { readBoardDefaults } from '#lib/site/store'
 import { t } from '#lib/translation/t'
 import {
   allDatesPassed,
   computeSeriesEventChanges,
   emptySeriesChanges,
+  type SeriesChanges,
   toSeriesRow,
 } from './commands-compute-event-changes.ts'
 import { upcomingDays } from './commands-create-events.ts'
 import { planSeriesEnd } from './commands-end.ts'
+import { readPrivacyOfNewSeries } from './commands-privacy.ts'
+import { differingPrivacyNames } from './rules-privacy.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
+import { listDatePrivacy } from './store-privacy.ts'
 import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'
 
 /** Lists all series, sorted by their next event, soonest first. Empty for everyone but organizers. */
@@ -47,7 +53,13 @@ export async function getEditableSeries(actor: Actor, id: string): Promise<Resul
   return found.ok ? ok(toEditableSeries(found.value)) : found
 }
 
-export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
+/** The privacy that the form of a new series starts with. Only organizers get that of the event `copyOf`. */
+export function getPrivacyOfNewSeries(actor: Actor, copyOf?: string): Promise<SeriesPrivacy> {
+  return readPrivacyOfNewSeries(db(), mayEditEvents(actor) ? copyOf : undefined)
+}
+
+/** `privacy` is what a new date gets: the series' settings, or the site's defaults where those are stricter. */
+export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean; privacy: SeriesPrivacy }
 
 export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
   if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
@@ -60,6 +72,13 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   const unannounced = new Map(
     (await listUnannouncedEvents(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]),
   )
+
+  const privacy = stricterSeriesPrivacyOf(series, await readBoardDefaults(db()))
+  const ownPrivacy = new Map(
+    (await listDatePrivacy(db(), ids)).map((date) => [date.id, differingPrivacyNames(date.privacy, privacy)]),
+  )
+  const ownSettingsOf = (event: Event) => [...overriddenSettingsOf(event), ...(ownPrivacy.get(event.id) ?? [])]
+
   const withEvent = events.map((event) => ({
     date: event.seriesDate,
     startsAt: event.startsAt,
@@ -73,8 +92,8 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
           status: event.status,
           endsAt: event.endsAt,
           going: going.get(event.id) ?? 0,
-          ownFields: settingGroupsOf(overriddenSettingsOf(event)),
-          ownSettings: overriddenSettingsOf(event),
+          ownFields: settingGroupsOf(ownSettingsOf(event)),
+          ownSettings: ownSettingsOf(event),
           begun: isRemovalBlocked('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
           unannounced: unannounced.has(event.id),
           invitesAt: unannounced.get(event.id) ?? null,
@@ -83,6 +102,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   const dates = [...withEvent, ...upcomingSkippedDatesOf(series, now)]
   return ok({
     ...series,
+    privacy,
     hasRsvps: await store.hasRsvps(db(), id),
     dates: dates.toSorted((one, other) => +one.startsAt - +other.startsAt),
   })
@@ -126,7 +146,7 @@ export async function previewSeriesEdit(
     timeZone,
     dates: dates.slice(0, ahead).sort((one, other) => (one.startsAt < other.startsAt ? -1 : 1)),
     goesOn: dates.length > ahead,
-    changed: changes.length,
+    changed: countChangedEvents(plan.value),
     removed: removed.length,
     kept,
     exceptions,
@@ -134,6 +154,13 @@ export async function previewSeriesEdit(
     // `changes` is left empty, because the preview's list of dates already shows them.
     confirmation: { ...confirmation, changes: [] },
   })
+}
+
+/** Leaves out skipped and canceled events, whose privacy changes too. */
+function countChangedEvents({ changes, events, privacy }: SeriesChanges): number {
+  const takesPrivacy = ({ id }: Event) => privacy.some((change) => change.id === id && change.takes.length > 0)
+  const withNewPrivacy = events.filter((event) => !isSkippedOrCanceled(event) && takesPrivacy(event))
+  return new Set([...changes.map(({ event }) => event.id), ...withNewPrivacy.map(({ id }) => id)]).size
 }
 
 /** What ending a series would do. Saves nothing. */

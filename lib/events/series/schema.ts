@@ -4,11 +4,21 @@ import { type Choices, choiceFields, emailChoices } from '#lib/events/changes/sc
 import { inviteDays } from '#lib/events/invitations/schema'
 import { maxEventsAhead, repeats, weekdays } from '#lib/events/recurrence/rules'
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#lib/events/schema'
+import { yesOrNo } from '#lib/events/schema-settings'
+import { boardRules } from '#lib/site/schema-board-defaults'
 import { id, optional, revisionNumber } from '#lib/text'
 import { tLater } from '#lib/translation/t'
 
 const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })
 const aheadError = tLater('Enter a number from 1 to {max}.', { max: maxEventsAhead })
+
+/** The schemas of a series' privacy settings in answers and exports. */
+export const seriesPrivacy = boardRules.pick({ chathamHouse: true, notesHidden: true, admission: true })
+
+const privacyFlag = (name: 'chathamHouse' | 'notesHidden') =>
+  yesOrNo(tLater('Choose yes or no.'))
+    .exactOptional()
+    .describe(seriesPrivacy.shape[name].description ?? '')
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   repeat: z.enum(repeats, { error: tLater('Choose how often it repeats.') }),
@@ -25,6 +35,9 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
     .max(maxEventsAhead, { error: aheadError }),
   publishes: z.union([z.boolean(), z.stringbool()], { error: tLater('Choose how new events start.') }),
   inviteDays,
+  chathamHouse: privacyFlag('chathamHouse'),
+  notesHidden: privacyFlag('notesHidden'),
+  admission: seriesPrivacy.shape.admission.exactOptional(),
 })
 
 /** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */
@@ -45,7 +58,7 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 
 export const seriesDateBody = z.object({ id, date: day })
 
-/** A new series in the API. Its events get the cover picture and privacy of the event `copyOf`. */
+/** A new series in the API. It gets the cover picture of the event `copyOf`, and its privacy unless that is sent. */
 export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
 
 export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))

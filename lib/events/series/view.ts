@@ -4,6 +4,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import { type Pattern, patternOf } from '#lib/events/recurrence/rules'
 import type { OwnSetting } from '#lib/events/recurrence/rules-inherited-settings'
 import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
+import { seriesPrivacyOf } from './rules-privacy.ts'
 
 /** The effects of saving a series, for a preview. Times are ISO strings in UTC. */
 export type SeriesPlan = {
@@ -97,6 +98,7 @@ export function toEditableSeries(series: Series & { dates: SeriesDate[] }) {
     ahead,
     publishes,
     inviteDays: series.inviteDays,
+    ...seriesPrivacyOf(series),
     dates,
   }
 }

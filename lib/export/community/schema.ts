@@ -7,6 +7,7 @@ import { maxEventsAhead } from '#lib/events/recurrence/rules'
 import { eventRoles } from '#lib/events/roles/rules'
 import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
+import { seriesPrivacy } from '#lib/events/series/schema'
 import { languageOf } from '#lib/language'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { resourceKindOrder } from '#lib/resources/library/view'
@@ -157,6 +158,8 @@ export const recordSchemas = {
     ahead: count.max(maxEventsAhead),
     publishes: flag,
     skipped: z.array(day),
+    /** Older exports lack these. */
+    ...seriesPrivacy.exactPartial().shape,
   }),
   regulars: z.object({ seriesId: id, email, createdAt: instant }),
   events: z.object({
@@ -190,6 +193,7 @@ export const recordSchemas = {
     seriesDate: day.nullable(),
     skippedFrom: z.enum(['draft', 'published', 'cancelled']).nullable().default(null),
     ownFields: list,
+    seriesPrivacy: seriesPrivacy.nullable().default(null),
     mutedReminders: list,
     inviteNote: text,
     inviteHeld: z.boolean().default(false),

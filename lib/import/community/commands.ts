@@ -1,4 +1,4 @@
-import type { Tx } from '#lib/db/client'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
 import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
@@ -19,6 +19,7 @@ import { siteTextKeys } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { renderExportedText, toRowBatches } from './render-exported-text.ts'
 import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
+import { presumedSeriesPrivacyOf } from './rules-series-privacy.ts'
 import * as store from './store.ts'
 import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
 import { writeEvents } from './write-events-and-boards.ts'
@@ -96,7 +97,9 @@ async function insertCommunityRecords(
   for (const { key, markdown } of lists.texts) await saveSiteText(tx, key, renderExportedText(markdown, key))
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
-  await writeEvents(tx, lists, advance)
+  const now = await readDatabaseTime(tx)
+  const series = lists.series.map((one) => ({ ...presumedSeriesPrivacyOf(one.id, community, now), ...one }))
+  await writeEvents(tx, { ...lists, series }, advance)
   await upsertWikiLinkTargets(tx, [
     ...lists.texts.map(({ key, boundLinks }) => ({ source: `site:${key}` as const, boundLinks })),
     ...lists.pages.map(({ id, boundLinks }) => ({ source: `page:${id}` as const, boundLinks })),

@@ -169,7 +169,7 @@ describe('a copy', () => {
     expect(await db().event.findUnique({ where: { id } })).toMatchObject(privately)
   })
 
-  it('keeps it in a series, until one of its events is less private', async () => {
+  it('keeps it in a series, even if one of its events is less private', async () => {
     const { id } = accepted(await createSeries(await organizer(), seriesInput(), (await anEvent(privately)).id))
     const next = async () => {
       await db().series.update({ where: { id }, data: { ahead: { increment: 1 } } })
@@ -179,7 +179,7 @@ describe('a copy', () => {
     const fourth = await next()
     expect(fourth).toMatchObject(privately)
     await db().event.update({ where: { id: fourth.id }, data: { notesHidden: false } })
-    expect(await next()).toMatchObject({ chathamHouse: true, notesHidden: false })
+    expect(await next()).toMatchObject(privately)
   })
 })
 

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-form-values.ts'
+import { privacyToFormValues } from '#components/events/series/series-form-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
@@ -12,6 +13,7 @@ import { getCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/lists/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
+import { getPrivacyOfNewSeries } from '#lib/events/series/queries'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
@@ -29,6 +31,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const values: FormValues = copied?.ok
     ? { ...eventCopyToFormValues(copied.value), title: await getTitleForEventCopy(actor, copied.value.title) }
     : newEventFormDefaults(site.timeZone, last)
+  const seriesPrivacy = await getPrivacyOfNewSeries(actor, values.copyOf)
   return (
     <Page>
       <OrganizeNav active="events" />
@@ -40,7 +43,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
       <EventForm
         who={actor.id}
         action={saveNewEvent}
-        values={values}
+        values={{ ...values, ...privacyToFormValues(seriesPrivacy) }}
         extras={await getCoverAndVenue(actor, copied?.ok ? { of: 'event', id: copied.value.id } : null, values.place)}
         zones={zoneOptions()}
         button={t('Save draft')}

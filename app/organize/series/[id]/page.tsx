@@ -5,7 +5,8 @@ import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
-import { seriesToFormValues } from '#components/events/series/series-form-values.ts'
+import { privacyToFormValues, seriesToFormValues } from '#components/events/series/series-form-values.ts'
+import { describeSeriesPrivacy } from '#components/events/series/series-privacy.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
@@ -38,11 +39,22 @@ export default async function SeriesPage({
   const lead = pattern.until
     ? t('{rhythm}, until {day}.', { rhythm, day: formatDay(new Date(pattern.until), 'UTC') })
     : `${rhythm}.`
+  const privacy = t('Board privacy: {settings}', {
+    settings: describeSeriesPrivacy(privacyToFormValues(series.privacy)),
+  })
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={done} />
-      <PageHeader kicker={t('Series')} title={seriesName(series.title)} lead={lead} />
+      <PageHeader
+        kicker={t('Series')}
+        title={seriesName(series.title)}
+        lead={
+          <>
+            {lead} <span className="block">{privacy}</span>
+          </>
+        }
+      />
       <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />

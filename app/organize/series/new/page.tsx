@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
-import { newSeriesFormDefaults } from '#components/events/series/series-form-values.ts'
+import { newSeriesFormDefaults, privacyToFormValues } from '#components/events/series/series-form-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { localDateOf, zoneOptions } from '#lib/dates'
@@ -10,6 +10,7 @@ import { getCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/lists/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
+import { getPrivacyOfNewSeries } from '#lib/events/series/queries'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
@@ -28,6 +29,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
     : null
   const [{ timeZone }, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values = newSeriesFormDefaults({ timeZone, today: localDateOf(new Date(), timeZone), last }, repeated)
+  const privacy = await getPrivacyOfNewSeries(actor, repeated?.id)
   return (
     <Page>
       <OrganizeNav active="events" />
@@ -41,7 +43,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
       <SeriesForm
         who={actor.id}
         action={saveNewSeries}
-        values={values}
+        values={{ ...values, ...privacyToFormValues(privacy) }}
         extras={await getCoverAndVenue(actor, repeated && { of: 'event', id: repeated.id }, values.place)}
         zones={zoneOptions()}
         button={t('Create series')}

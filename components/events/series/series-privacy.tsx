@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react'
+import type { EventFormFields } from '#components/events/edit/event-form-state.ts'
+import { SelectField } from '#components/events/edit/select-field.tsx'
+import type { FormValues } from '#components/organize/form-state.ts'
+import { chathamHouseCheckbox } from '#components/site/board-settings-checkboxes.ts'
+import { admissionLabels } from '#components/site/board-settings-fields.tsx'
+import type { Admission } from '#lib/site/view'
+import { t } from '#lib/translation/t'
+
+/** Selects instead of checkboxes, because an edit keeps a setting that it leaves out. */
+export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFields }): ReactNode {
+  const { label, hint } = chathamHouseCheckbox()
+  return (
+    <>
+      <SelectField
+        {...field('chathamHouse')}
+        {...{ label, hint }}
+        options={[
+          ['off', t('Doesn’t apply')],
+          ['on', t('Applies')],
+        ]}
+      />
+      <SelectField
+        {...field('notesHidden')}
+        label={t('Who can read the board’s notes')}
+        options={[
+          ['off', t('Everyone')],
+          ['on', t('Only people who took part')],
+        ]}
+      />
+      <SelectField {...field('admission')} label={t('Who can join')} options={Object.entries(admissionLabels())} />
+      <p className="field-hint">
+        {t('If your site’s settings are stricter, they apply. An event that has topics never gets less private.')}
+      </p>
+    </>
+  )
+}
+
+/** Names the settings that are on, such as “Chatham House Rule · Private notes”. */
+export function describeSeriesPrivacy({ chathamHouse, notesHidden, admission = 'guests' }: FormValues): string {
+  const parts = [
+    chathamHouse === 'on' && chathamHouseCheckbox().label,
+    notesHidden === 'on' && t('Private notes'),
+    admission !== 'guests' && admissionLabels()[admission as Admission],
+  ]
+  return parts.filter(Boolean).join(' · ') || t('Open to everyone')
+}
