@@ -53,8 +53,14 @@ export const refusalMessages = perLanguage(
       'taken-already': ['conflict', t('Someone else already brought this topic back.')],
       'no-such-line': ['not-found', t('This note is no longer on the board.')],
       'no-such-participant': ['not-found', t('This person is no longer on the board.')],
-      'too-many-topics': ['conflict', t('You’ve proposed as many topics as one person can.')],
-      'too-many-lines': ['conflict', t('You’ve added as many notes as one person can.')],
+      'too-many-topics': [
+        'conflict',
+        t('You’ve reached your limit. Guests can propose 10 topics, members 30, and moderators 300.'),
+      ],
+      'too-many-lines': [
+        'conflict',
+        t('You’ve reached your limit. Guests can add 100 notes, members 300, and moderators 1,200.'),
+      ],
       'board-full': ['conflict', t('This board is full. A moderator can make room by removing topics.')],
       'full-for-guests': [
         'conflict',

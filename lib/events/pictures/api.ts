@@ -8,8 +8,6 @@ const shared = {
   tag: 'organizing',
   byToken: true,
   body: coverBody,
-  // The size limit fits a 12 MB photo, which base64 makes a third larger.
-  maxBytes: 17 * 1024 * 1024,
   examples: [
     {
       action: 'save',

@@ -77,8 +77,6 @@ export const changePlace = operation({
   byToken: true,
   params: eventParams,
   body: placeBody,
-  // The size limit fits a 12 MB photo, which base64 makes a third larger.
-  maxBytes: 17 * 1024 * 1024,
   examples: [{ directions: 'The blue door.', doorCode: '4711#' }],
   answers: { 200: z.null() },
   refusals: {

@@ -37,6 +37,7 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   access?: Access
   params?: P
   query?: Q
+  /** The size limit of the body follows from this schema (body-limit.ts), so give each text and list a `max`. */
   body?: B
   examples?: readonly object[]
   /** The schemas of successful responses by status. `stream` means Server-Sent Events. */
@@ -49,7 +50,6 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   identify?: boolean
   /** Whether the operation accepts an organizer's access token as well as a session. */
   byToken?: true
-  maxBytes?: number
   status?: number
 }
 

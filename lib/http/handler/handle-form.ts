@@ -9,6 +9,7 @@ import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/se
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Handler, Operation } from './api-operation.ts'
+import { bodyLimitOf } from './body-limit.ts'
 import { fieldNames } from './form-field-names.ts'
 import {
   checkOrigin,
@@ -18,7 +19,7 @@ import {
   unexpectedErrorResponse,
 } from './handle-json-route.ts'
 import { problemResponse } from './problem-response.ts'
-import { bodyKind, defaultBodyLimit, readBody } from './read-request-body.ts'
+import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -82,7 +83,7 @@ export function draftValuesOf(
   data: unknown,
 ): Record<string, string> {
   const values: Record<string, string> = {}
-  let room = defaultBodyLimit
+  let room = bodyLimitOf(spec.body)
 
   for (const [key, value] of Object.entries(textValues(data))) {
     if (!fieldNames(spec.body).has(key) || spec.neverStore?.includes(key) || value.length > room) continue
@@ -137,7 +138,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     if (!params.ok) return params
     const kind = bodyKind(request)
     if (!kind) return fail('unsupported', 'unsupported-body', t('Please send a form or application/json.'))
-    const data = await readBody(request, kind)
+    const data = await readBody(request, kind, bodyLimitOf(spec.body))
     return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
   }
 

@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import { actorOfToken, bearerToken } from '#lib/auth/access-token'
-import { type Actor, visitor } from '#lib/auth/actor'
+import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
@@ -9,9 +9,10 @@ import { limitApiRequestsPerToken } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import { withErrorPage } from '#lib/http/server/error-and-redirect-pages'
 import { log } from '#lib/log'
-import { fail, ok, type Result } from '#lib/result'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Handler, Operation } from './api-operation.ts'
+import { bodyLimitOf, largestTextBody } from './body-limit.ts'
 import { parse } from './parse-with-schema.ts'
 import { problemResponse, problemType, serializeProblemJson } from './problem-response.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
@@ -53,11 +54,16 @@ export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): 
 async function readAndValidateJsonBody<B extends Schema>(
   request: Request,
   schema: B,
-  maxBytes?: number,
+  actor: Actor,
 ): Promise<Result<SchemaOutput<B>>> {
   if (!schema) return parseIfSchemaGiven(schema, null)
   if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', t('Please send application/json.'))
-  const data = await readBody(request, 'json', maxBytes)
+
+  // Refuse before reading, so that not everyone can make the server hold a large body in memory.
+  const limit = bodyLimitOf(schema)
+  if (limit > largestTextBody && !isOrganizer(actor)) return organizersOnly(t('Only organizers can upload files.'))
+
+  const data = await readBody(request, 'json', limit)
   return data.ok ? parseIfSchemaGiven(schema, data.value) : data
 }
 
@@ -73,7 +79,7 @@ async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' 
 }
 
 async function handleRequest<P extends Schema, Q extends Schema, B extends Schema>(
-  spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'maxBytes' | 'status'>,
+  spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'status'>,
   work: (call: ApiCall<P, Q, B>) => Promise<Result<unknown> | Response>,
   request: Request,
   given: Promise<unknown>,
@@ -85,10 +91,10 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   const url = new URL(request.url)
   const query = parseIfSchemaGiven(spec.query as Q, Object.fromEntries(url.searchParams))
   if (!query.ok) return problemResponse(query.failure)
-  const body = await readAndValidateJsonBody(request, spec.body as B, spec.maxBytes)
-  if (!body.ok) return problemResponse(body.failure)
   const caller = await identifyCaller(spec, request)
   if (!caller.ok) return problemResponse(caller.failure)
+  const body = await readAndValidateJsonBody(request, spec.body as B, caller.value)
+  if (!body.ok) return problemResponse(body.failure)
   const { address } = requireRequestContext()
   const done = await work({
     actor: caller.value,
@@ -121,9 +127,9 @@ export function unexpectedErrorResponse(error: unknown): Response {
 }
 
 /**
- * Wraps every JSON route under /api (rule 12): checks origin, parameters, query, body size and schema, finds the actor,
- * turns a Result into JSON or problem+json (a page for browsers), and logs exceptions. The operation comes from the
- * domain's api.ts, which also feeds the OpenAPI document; it is null only for the catch-all route.
+ * Wraps every JSON route under /api (rule 12): checks origin, parameters and query, finds the actor, checks the body's size
+ * and schema, turns a Result into JSON or problem+json (a page for browsers), and logs exceptions. The operation comes
+ * from the domain's api.ts, which also feeds the OpenAPI document; it is null only for the catch-all route.
  */
 export function handle<P extends Schema = undefined, Q extends Schema = undefined, B extends Schema = undefined>(
   operation: Operation<P, Q, B> | null,

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { describeAccess, securitySchemes } from './api-access.ts'
 import type { Files, Operation, Refusals } from './api-operation.ts'
+import { bodyLimitOf } from './body-limit.ts'
 import { problemType } from './problem-response.ts'
 
 // Not translated in this file: the API’s document is English.
@@ -121,6 +122,7 @@ function openApiRequestBodyOf({ body, form, examples = [] }: Operation & { body:
   const schema = toJsonSchema(body, 'input').json
   const named = Object.fromEntries(examples.map((value, at) => [`example${at + 1}`, { value }]))
   return {
+    description: `Up to ${Math.floor(bodyLimitOf(body) / 1024)} KB.`,
     required: true,
     content: {
       [jsonType]: { schema, examples: named },

@@ -1,18 +1,15 @@
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-
-/** Default size limit of a body, in bytes. */
-export const defaultBodyLimit = 64 * 1024
+import { bodyTooLargeMessage, defaultBodyLimit } from './body-limit.ts'
 
 const unreadableBodyFailure = () =>
   fail('malformed', 'malformed-body', t('We couldn’t read that. Reload the page and try again.'))
-const bodyTooLargeFailure = () =>
-  fail('too-large', 'body-too-large', t('That’s too much to send at once. Make it shorter and try again.'))
+const bodyTooLargeFailure = (limit: number) => fail('too-large', 'body-too-large', bodyTooLargeMessage(limit))
 
 /** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
 async function readBodyBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
-  if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
+  if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure(limit)
   const chunks: Uint8Array[] = []
   let size = 0
   if (request.body) {
@@ -26,7 +23,7 @@ async function readBodyBytes(request: Request, limit: number): Promise<Result<Ui
       size += value.byteLength
       if (size > limit) {
         await reader.cancel()
-        return bodyTooLargeFailure()
+        return bodyTooLargeFailure(limit)
       }
       chunks.push(value)
     }

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
 import type { Env } from '#lib/env'
+import { bodyTooLargeMessage, largestTextBody } from '#lib/http/handler/body-limit'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request-url-and-headers'
 import { t } from '#lib/translation/t'
@@ -12,7 +13,6 @@ export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { de
 /** The parts of a request that are checked before its body is read. */
 export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
 
-const actionLimit = 1024 * 1024
 /** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
 export const uploadLimit = 26 * 1024 * 1024
 /** The pages that accept pictures: the settings (for the logo), and the forms of events, series, notes and pages. */
@@ -105,11 +105,7 @@ function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl 
           message: t('That file is over 25 MB. Go back and choose a smaller picture.'),
         }
       : pass
-  if (Number(length) > actionLimit)
-    return {
-      status: 413,
-      code: 'body-too-large',
-      message: t('That’s too much to send at once. Make it shorter and try again.'),
-    }
+  if (Number(length) > largestTextBody)
+    return { status: 413, code: 'body-too-large', message: bodyTooLargeMessage(largestTextBody) }
   return pass
 }

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
  * How many bytes of an unread request body we read and discard, and for how many ms. The size is the most that a proxy
  * passes on (lib/cli/deploy). If we closed the connection sooner, the proxy would answer 502 instead of our error.
  */
-const maxDrainBytes = 28_000_000
+const maxDrainBytes = 40_000_000
 const maxDrainMs = 2_000
 
 /**

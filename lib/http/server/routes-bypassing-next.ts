@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Handler as Route } from '#lib/http/handler/api-operation'
-import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
+import { defaultBodyLimit } from '#lib/http/handler/body-limit'
 import { singleton } from '#lib/singleton'
 import type { Handler } from './request-handler.ts'
 

@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http'
+import sharp from 'sharp'
 import { beforeEach, expect, it } from 'vitest'
 import { newAccessToken } from '#lib/auth/access-token'
 import type { Member } from '#lib/auth/actor'
@@ -10,6 +11,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
+import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { aMember, anEvent, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
 import { aSubscriber, threeEvents } from '#tests/support/three-events'
@@ -207,6 +209,35 @@ it('begins, saves, publishes and unpublishes the notes', async () => {
   expect(await ask(notes.POST, which, { action: 'save', ...text })).toBe('edited-meanwhile')
   expect(await ask(notes.POST, which, { action: 'unpublish' })).toBeNull()
   expect(await ask(notes.POST, which, { action: 'unpublish' })).toBe('not-published')
+})
+
+it('saves notes of the greatest length in any script', async () => {
+  const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
+  const which = { eventId: past.id }
+  const markdown = '𠮷'.repeat(40_000)
+  await ask(notes.POST, which, { action: 'begin' })
+
+  expect(await ask(notes.POST, which, { action: 'save', revision: 0, markdown })).toBeNull()
+  expect(await ask(notes.GET, which)).toMatchObject({ notes: { markdown } })
+})
+
+it('takes a cover of 25 MB, and reads so much only from an organizer', async () => {
+  const which = { eventId: (await anEvent()).id }
+  const png = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'red' } })
+    .png()
+    .toBuffer()
+  const saveCover = (bytes: number, caller = byToken) =>
+    ask(
+      cover.POST,
+      which,
+      { action: 'save', alt: 'Red', picture: Buffer.concat([png], bytes).toString('base64') },
+      caller,
+    )
+
+  expect(await saveCover(maxPictureBytes)).toBeNull()
+  expect(await saveCover(maxPictureBytes + 1)).toBe('picture-too-large')
+  expect(await saveCover(2 * maxPictureBytes)).toBe('body-too-large')
+  expect(await saveCover(2 * maxPictureBytes, {})).toBe('organizers-only')
 })
 
 it('lets a member claim a role, be named in it, and give it back', async () => {

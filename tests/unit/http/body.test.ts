@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { bodyKind, defaultBodyLimit, readBody } from '#lib/http/handler/read-request-body'
+import { defaultBodyLimit } from '#lib/http/handler/body-limit'
+import { bodyKind, readBody } from '#lib/http/handler/read-request-body'
 
 const url = 'http://127.0.0.1:3000/api/x'
 

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { operation } from '#lib/http/handler/api-operation'
-import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
+import { defaultBodyLimit } from '#lib/http/handler/body-limit'
 import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
 const handler = withRoutesBypassingNext(async (request, response) => {
