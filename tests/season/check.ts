@@ -9,6 +9,7 @@ import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
 import { onePerson } from '#tests/season/oracles/one-person'
 import { secrets } from '#tests/season/oracles/secrets'
+import { seriesPrivacy } from '#tests/season/oracles/series-privacy'
 import { shownNames } from '#tests/season/oracles/shown-names'
 import { recordViews } from '#tests/season/oracles/twins'
 import { type Reading, readEvent, readMail, readSite, readWithSeats } from '#tests/season/readings'
@@ -32,7 +33,8 @@ export type Evidence = {
 
 type Oracle = (evidence: Evidence) => Iterable<Breach> | AsyncIterable<Breach>
 
-const oracles: Oracle[] = [invitations, shownNames, secrets, onePerson, agreement, offered, kept]
+// `seriesPrivacy` comes first, because it records which events a change of the series may loosen.
+const oracles: Oracle[] = [seriesPrivacy, invitations, shownNames, secrets, onePerson, agreement, offered, kept]
 
 /**
  * Reads what the last step changed and sent, and checks it.

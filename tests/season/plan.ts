@@ -175,7 +175,9 @@ const oneEvent = inOrder(
   mostly(fc.oneof(guests.setRegular, series.book, series.bookAndUndo)),
   maybe(organizer.giveRole),
   mostly(inOrder(talks.addTalk, talks.addTalk, rarely(talks.declineTalk))),
+  rarely(series.tighten),
   beforeMeeting,
+  maybe(fc.oneof(series.loosen, inOrder(series.tighten, series.loosen))),
   maybe(invitations.acceptTopics),
   organizer.approve,
   episode,
@@ -215,6 +217,8 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     people.addSomeone,
     people.stepDown,
     organizer.announce,
+    series.limitAdmission,
+    series.admitAnyone,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

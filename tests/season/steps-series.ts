@@ -1,12 +1,19 @@
+import fc from 'fast-check'
 import { POST as futureEventsRoute } from '#app/api/future-events/[token]/route'
 import { POST as undoRoute } from '#app/api/undo-series/[token]/route'
 import { visitor } from '#lib/auth/actor'
 import { getFutureEventsOptions } from '#lib/events/regulars/future-events'
+import type { SeriesPrivacy } from '#lib/events/rules-inherited-privacy'
+import { editSeries } from '#lib/events/series/commands'
+import { getEditableSeries } from '#lib/events/series/queries'
+import { seriesBody } from '#lib/events/series/schema'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { ok } from '#lib/result'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
+import { filledIn } from '#tests/season/steps-organizer'
 import { hasActiveRsvp, laptopOf } from '#tests/season/users'
 import type { Person, StoredEvent } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
@@ -67,3 +74,34 @@ export const bookAndUndo = userStep(
     return ok(null)
   },
 )
+
+const changePrivacy = (words: string, ...changes: Partial<SeriesPrivacy>[]) =>
+  userStep(words, ['organizer'], { change: fc.constantFrom(...changes) }, async ({ world }, { change }) => {
+    const saved = valued(await getEditableSeries(world.organizer, world.seriesId))
+    const input = parse(seriesBody, filledIn(saved, change))
+
+    world.choices = { emailInvited: true }
+    return input.ok ? editSeries(world.organizer, world.seriesId, saved.revision, input.value, world.choices) : input
+  })
+
+export const tighten = changePrivacy(
+  'The series becomes more private',
+  { chathamHouse: true },
+  { notesHidden: true },
+  { chathamHouse: true, notesHidden: true },
+)
+
+export const loosen = changePrivacy(
+  'The series becomes less private',
+  { chathamHouse: false },
+  { chathamHouse: false, notesHidden: false },
+)
+
+/** For the end of a season, because the other oracles expect that anyone can join. */
+export const limitAdmission = changePrivacy(
+  'The series admits fewer people',
+  { admission: 'code' },
+  { admission: 'rsvps' },
+)
+
+export const admitAnyone = changePrivacy('The series admits anyone again', { admission: 'guests' })

@@ -2,6 +2,7 @@ import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import type { Choices } from '#lib/events/changes/schema'
+import type { Admission } from '#lib/site/view'
 import type { Mail } from '#tests/season/inbox'
 import type { Meeting } from '#tests/season/meetings'
 import type { Twin } from '#tests/season/oracles/twins'
@@ -51,6 +52,7 @@ export type StoredEvent = Event & {
 /** `texts` are its topics, notes and takeaways. */
 type StoredBoard = {
   version: number
+  admission: Admission
   stage: string
   phase: string
   closedAt: Date | null
@@ -120,7 +122,7 @@ export async function readEvents(): Promise<StoredEvent[]> {
              (SELECT count(*) FROM "WalkIn" WHERE "eventId" = e."id") AS "walkIns",
              (SELECT to_json(n) FROM (SELECT "status", "revision" FROM "Notes" WHERE "eventId" = e."id") n) AS notes,
              (SELECT to_json(b) FROM (
-               SELECT "version", "stage", "phase", "closedAt", "deputyId",
+               SELECT "version", "admission", "stage", "phase", "closedAt", "deputyId",
                       ARRAY(SELECT to_json(p) FROM (
                         SELECT "id", "personId", "hidden" FROM "Participant" WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
                       ARRAY(SELECT to_json(t) FROM (
