@@ -16,7 +16,7 @@ import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
 import { type repeats, weekdayNames } from '#lib/events/recurrence/rules'
 import { privacyNames } from '#lib/events/series/rules-privacy'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import type { SeriesAction } from './series-form-values.ts'
 import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
@@ -67,7 +67,7 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
           </CollapsibleFields>
           <CollapsibleFields
             title={t('Board privacy')}
-            summary={describeSeriesPrivacy(live)}
+            summary={describeSeriesPrivacy(live) ? tIn('status', 'Set') : t('Open to everyone')}
             open={fields.hasError(...privacyNames)}
           >
             <SeriesPrivacyFields fields={fields} />

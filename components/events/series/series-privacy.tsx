@@ -36,12 +36,12 @@ export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFi
   )
 }
 
-/** Names the settings that are on, such as “Chatham House Rule · Private notes”. */
+/** Names the settings that are on, such as “Chatham House Rule · Private notes”. Empty if none is. */
 export function describeSeriesPrivacy({ chathamHouse, notesHidden, admission = 'guests' }: FormValues): string {
   const parts = [
     chathamHouse === 'on' && chathamHouseCheckbox().label,
     notesHidden === 'on' && t('Private notes'),
     admission !== 'guests' && admissionLabels()[admission as Admission],
   ]
-  return parts.filter(Boolean).join(' · ') || t('Open to everyone')
+  return parts.filter(Boolean).join('\u00A0· ')
 }

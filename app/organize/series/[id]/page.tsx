@@ -39,9 +39,7 @@ export default async function SeriesPage({
   const lead = pattern.until
     ? t('{rhythm}, until {day}.', { rhythm, day: formatDay(new Date(pattern.until), 'UTC') })
     : `${rhythm}.`
-  const privacy = t('Board privacy: {settings}', {
-    settings: describeSeriesPrivacy(privacyToFormValues(series.privacy)),
-  })
+  const settings = describeSeriesPrivacy(privacyToFormValues(series.privacy)) || t('Open to everyone')
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />
@@ -51,7 +49,7 @@ export default async function SeriesPage({
         title={seriesName(series.title)}
         lead={
           <>
-            {lead} <span className="block">{privacy}</span>
+            {lead} <span className="block">{t('Board privacy: {settings}', { settings })}</span>
           </>
         }
       />
