@@ -14,7 +14,7 @@ const topicLines = prose(tField('The topics'), 6000).transform((text, context) =
   const lines = text.split('\n').flatMap((line) => line.trim() || [])
   if (lines.length > maxTopics)
     context.addIssue({ code: 'custom', message: t('List up to {max} topics.', { max: maxTopics }) })
-  if (lines.some((line) => line.length > 140))
+  if (lines.some((line) => [...line].length > 140))
     context.addIssue({ code: 'custom', message: t('A topic can have up to 140 characters.') })
   return lines
 })
