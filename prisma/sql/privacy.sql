@@ -16,15 +16,15 @@ CREATE TRIGGER event_privacy BEFORE INSERT OR UPDATE OF "endsAt" ON "Event"
   FOR EACH ROW EXECUTE FUNCTION event_privacy();
 
 -- A default that becomes looser applies only to upcoming drafts, because a published event has promised its privacy. A default
--- that stays off doesn't loosen the copy of a private event.
+-- that stays off doesn't loosen the copy of a private event, and no default loosens the draft of a private series.
 CREATE FUNCTION site_privacy() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   WITH wanted AS (
-    SELECT e."id", w.* FROM "Event" e,
+    SELECT e."id", w.* FROM "Event" e LEFT JOIN "Series" s ON s."id" = e."seriesId",
       LATERAL (SELECT e."overAt" > clock_timestamp() AS upcoming) t,
       LATERAL (SELECT e."status" <> 'draft' OR NOT t.upcoming AS promised) p,
-      LATERAL (SELECT NEW."notesHidden" OR e."notesHidden" AND (p.promised OR OLD."notesHidden" IS NOT TRUE) AS hidden,
-        NEW."chathamHouse" AND t.upcoming OR e."chathamHouse" AND (p.promised OR OLD."chathamHouse" IS NOT TRUE) AS ruled) w
+      LATERAL (SELECT NEW."notesHidden" OR e."notesHidden" AND (p.promised OR OLD."notesHidden" IS NOT TRUE OR s."notesHidden" IS TRUE) AS hidden,
+        NEW."chathamHouse" AND t.upcoming OR e."chathamHouse" AND (p.promised OR OLD."chathamHouse" IS NOT TRUE OR s."chathamHouse" IS TRUE) AS ruled) w
     WHERE (e."notesHidden", e."chathamHouse") <> (w.hidden, w.ruled)
       AND NOT EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id")
     ORDER BY e."id" FOR NO KEY UPDATE OF e

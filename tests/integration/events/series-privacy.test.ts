@@ -103,6 +103,15 @@ describe('a new date', () => {
     expect(await settingsOf(await dateAt(0))).toMatchObject({ chathamHouse: true, votesEach: 5 })
   })
 
+  it('stays private as a draft without a board when the defaults become looser', async () => {
+    const privately = { chathamHouse: true, notesHidden: true }
+    await setDefaults(privately)
+    await aSeries({}, { publishes: 'false' })
+    await setDefaults(open)
+
+    expect(await settingsOf(await dateAt(0))).toMatchObject(privately)
+  })
+
   it('stays private when the defaults that its series started with become looser', async () => {
     await setDefaults(strict)
     const series = await aSeries()
