@@ -193,7 +193,7 @@ export const emailAddress = z
   .string({ error: tLater('The email address is missing.') })
   .overwrite((text) => withAsciiDomain(withoutInvisibleCharacters(withoutFormattingMarks(withAsciiSigns(text))).trim()))
   .toLowerCase()
-  .max(254, { error: tLater('That email address is too long.') })
+  .max(254, { error: tLater('That’s too long. The limit is {max} characters.', { max: 254 }) })
   .pipe(z.email({ pattern: mailPattern, error: tLater('That doesn’t look like an email address.') }))
 
 const longestUrl = 2000
@@ -203,7 +203,7 @@ export const webAddress = z
   .string({ error: tLater('The web address is missing.') })
   .overwrite((text) => withoutInvisibleCharacters(withoutFormattingMarks(text)))
   .trim()
-  .max(longestUrl, { error: tLater('That web address is too long.') })
+  .max(longestUrl, { error: tLater('That’s too long. The limit is {max} characters.', { max: longestUrl }) })
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), {
     error: tLater('Start with https:// or http://.'),
   })
@@ -241,7 +241,7 @@ export const tagList = prose(tField('The tags'), tagLimits.count * (tagLimits.le
   .refine((tags) => tags.length <= tagLimits.count, {
     error: tLater('You can add up to {max} tags.', { max: tagLimits.count }),
   })
-  .refine((tags) => tags.every((tag) => tag.length <= tagLimits.length), {
+  .refine((tags) => tags.every((tag) => [...tag].length <= tagLimits.length), {
     error: tLater('A tag can have up to {max} characters.', { max: tagLimits.length }),
   })
 

@@ -66,7 +66,8 @@ export function renderWithProcessor(
   kind: TextKind,
 ): Result<Rendered> {
   const text = markdown.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
-  if (text.length > maxLength)
+  // The limit counts code points, as the schemas do. The first test spares short texts the counting.
+  if (text.length > maxLength && [...text].length > maxLength)
     return fail(
       'invalid',
       'text-too-long',

@@ -55,12 +55,12 @@ export const participantBody = z.strictObject({
     .describe('Set this for a member who has only opened the board. Joining then doesn’t count as taking part.'),
   code: z
     .string()
-    .max(40, { error: tLater('That code is too long.') })
+    .max(40, { error: tLater('That’s too long. The limit is {max} characters.', { max: 40 }) })
     .optional()
     .describe('The admission code, if the board requires one.'),
   joinToken: z
     .string()
-    .max(200, { error: tLater('That token is too long.') })
+    .max(200, { error: tLater('That’s too long. The limit is {max} characters.', { max: 200 }) })
     .optional()
     .describe('The token of a guest’s personal link. Every client that joins with it is the same participant.'),
   keepName: z

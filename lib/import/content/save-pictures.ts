@@ -22,7 +22,7 @@ export function makePictureSaver(tx: Tx, source: Source, problems: Problem[]): (
     problems.push({
       file: path,
       line: null,
-      message: `${t('We left out this picture.')} ${picture ? picture.failure.message : t('It’s too large.')}`,
+      message: `${t('We left out this picture.')} ${picture ? picture.failure.message : t('It’s over 25 MB.')}`,
     })
     return null
   }

@@ -49,6 +49,12 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
     cells += width * height
   }
   return unpacked > maxUnpacked || cells > maxCells
-    ? fail('too-large', 'list-too-large', t('This workbook is too large. Save the sheet with your list as CSV.'))
+    ? fail(
+        'too-large',
+        'list-too-large',
+        t(
+          'This workbook is too large: over 10 million cells, or 120 MB unpacked. Save the sheet with your list as CSV.',
+        ),
+      )
     : ok(null)
 }

@@ -28,7 +28,7 @@ const sourceLines = prose(tField('The sources'), 4000)
       }
     }),
   )
-  .refine((sources) => sources.every((source) => source.label.length <= 200), {
+  .refine((sources) => sources.every((source) => [...source.label].length <= 200), {
     error: tLater('A source can have up to 200 characters, plus its link.'),
   })
 
@@ -36,7 +36,7 @@ const sourceLines = prose(tField('The sources'), 4000)
 const ideaLines = prose(tField('The questions'), 4000)
   .transform(linesOf)
   .refine((lines) => lines.length <= 20, { error: tLater('You can list up to 20 questions.') })
-  .refine((lines) => lines.every((line) => line.length <= 140), {
+  .refine((lines) => lines.every((line) => [...line].length <= 140), {
     error: tLater('A question can have up to 140 characters.'),
   })
 
@@ -95,7 +95,10 @@ export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL to suggest for the library, or to dismiss. It has the same length limit as a note on a board. */
 export const urlBody = z.object({
-  url: z.preprocess(normalizeUrlInput, webAddress.max(500, { error: tLater('That web address is too long.') })),
+  url: z.preprocess(
+    normalizeUrlInput,
+    webAddress.max(500, { error: tLater('That’s too long. The limit is {max} characters.', { max: 500 }) }),
+  ),
 })
 
 export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)

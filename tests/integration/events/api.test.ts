@@ -214,7 +214,7 @@ it('begins, saves, publishes and unpublishes the notes', async () => {
 it('saves notes of the greatest length in any script', async () => {
   const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
   const which = { eventId: past.id }
-  const markdown = '語'.repeat(40_000)
+  const markdown = '𠮷'.repeat(40_000)
   await ask(notes.POST, which, { action: 'begin' })
 
   expect(await ask(notes.POST, which, { action: 'save', revision: 0, markdown })).toBeNull()
