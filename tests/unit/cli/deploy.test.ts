@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { uploadLimit } from '#lib/http/server/check-request'
+import { largestBody } from '#lib/http/handler/body-limit'
 import { needs } from '#tests/support/needs'
 
 const folder = resolve('lib/cli/deploy')
@@ -28,9 +28,9 @@ it(
 it.each([
   ['Caddyfile', /max_size (\d+)MB/, 1_000_000],
   ['nginx.conf', /client_max_body_size (\d+)m/, 1_048_576],
-])('%s lets the largest logo through', (file, pattern, unit) => {
+])('%s lets the largest body through', (file, pattern, unit) => {
   const [, size] = pattern.exec(readFileSync(resolve(folder, file), 'utf8')) ?? []
-  expect(Number(size) * unit).toBeGreaterThanOrEqual(uploadLimit)
+  expect(Number(size) * unit).toBeGreaterThanOrEqual(largestBody)
 })
 
 it('the units run existing commands, and the timer has a service', () => {
