@@ -8,8 +8,8 @@ import { type Person, rsvpOf, type StoredEvent, type World } from '#tests/season
 /** Emails respect the answer to an invitation, and list only topics that an organizer has approved. */
 export function* invitations({ world, delivered }: Evidence): Iterable<Breach> {
   for (const [person, mail] of delivered) {
-    yield* approvedTopics(world, mail)
     if (mail.kind === 'event-thanks') yield* thankYou(world, mail)
+    yield* approvedTopics(world, person, mail)
 
     for (const event of world.events.filter((one) => isAbout(mail, one))) {
       if (meetingOf(world, event).declined.has(person.name) && !mayFollowDecline(person, mail, event))
@@ -50,9 +50,11 @@ function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterabl
     yield new Breach('Invitations: the topics go to no one with a role', tell(mail))
 }
 
-function* approvedTopics(world: World, mail: Mail): Iterable<Breach> {
-  for (const { kind, text } of wordsIn(world, [mail.subject, mail.text])) {
+function* approvedTopics(world: World, person: Person, mail: Mail): Iterable<Breach> {
+  for (const { kind, text, by } of wordsIn(world, [mail.subject, mail.text])) {
     if (kind !== 'topic') continue
+    // This part of an email lists the reader's own left-over topics.
+    if (by === person.name && mail.text.includes('Still interested?')) continue
 
     const isPublished = [...world.meetings.values()].some(({ published }) => published.has(text))
     const isAccepted = mail.eventIds.some((id) => meetingOf(world, { id }).accepted.has(text))
