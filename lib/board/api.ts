@@ -82,7 +82,7 @@ export const leaveBoard = operation({
   tag: 'boards',
   access: 'board-viewers',
   summary:
-    'Makes this browser forget its guest and its remembered seat, so that someone else can join. The guest’s topics, notes and votes stay.',
+    'Makes this browser forget its people: its session, and its guests, seats and invitations at all events. Topics, notes and votes stay.',
   params: boardParams,
   identify: false,
   answers: { 200: z.strictObject({ done: z.literal(true) }) },

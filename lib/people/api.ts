@@ -91,7 +91,8 @@ export const endOwnSession = operation({
   path: '/api/sign-out',
   tag: 'signing in',
   access: 'everyone',
-  summary: 'Ends the session of this browser, if there is one.',
+  summary:
+    'Ends the session of this browser, if there is one, and deletes its cookies for guests, seats and invitations.',
   form: true,
   body: z.object({}),
   examples: [{}],

@@ -92,7 +92,7 @@ export const declineInvitation = operation({
   tag: 'events',
   access: 'link-holders',
   summary:
-    'Says that an invited person can’t make it, or takes that back. They get no more emails about the event, except that subscribers get its notes. The answer lapses when the start changes, and never changes an RSVP.',
+    'Says that an invited person can’t make it, or takes that back. Unless they have a role, they get no more emails about the event, except that subscribers get its notes. The answer lapses when the day or the format changes, and never changes an RSVP.',
   form: true,
   params: z.object({ token: linkToken }),
   body: declineBody,
@@ -125,7 +125,8 @@ export const forgetInvitation = operation({
   path: '/api/events/{slug}/rsvps/forget',
   tag: 'events',
   access: 'everyone',
-  summary: 'Deletes the cookies that remember an RSVP to this event. The RSVP stays.',
+  summary:
+    'Makes this browser forget its people: its session, and its guests, seats and invitations at all events. RSVPs stay.',
   form: true,
   params: slugParams,
   body: z.object({}),

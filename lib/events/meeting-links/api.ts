@@ -104,7 +104,7 @@ export const joinMeeting = operation({
   params: z.object({ token: linkToken }),
   body: z.object({
     someoneElse: optionalBoolean.describe(
-      'For someone who got the link from its owner. Marks no one as here, and deletes the cookie of that seat.',
+      'For someone who got the link from its owner. Marks no one as here. A browser that remembers the owner forgets all its people.',
     ),
   }),
   examples: [{}, { someoneElse: true }],

@@ -406,3 +406,17 @@ it('can still send the notes that 0.6.0 queued for someone who couldn’t make i
   const mail = await notesRequestMails['notes-sent'](payload as { requestId: string }, 'gil@example.org')
   expect(mail?.subject).toContain('Notes sent')
 })
+
+it.each([
+  ['backup', () => open('0.6.0')],
+  ['export', () => importExport('0.6.0')],
+])('gives the series in the %s of 0.6.0 the privacy of its furthest date, and changes no event', async (_, load) => {
+  await load()
+
+  const events = { orderBy: { date: 'asc' } } as const
+  expect(await db().series.findFirst({ where: { title: 'Quiet table' }, include: { events } })).toMatchObject({
+    chathamHouse: true,
+    admission: 'code',
+    events: [false, false, true].map((chathamHouse) => ({ chathamHouse })),
+  })
+})
