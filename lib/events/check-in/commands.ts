@@ -4,6 +4,7 @@ import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { setCheckIn } from '#lib/events/attendance/store'
 import * as walkIns from '#lib/events/attendance/store-walk-ins'
+import { requestNotesAfterNo } from '#lib/events/invitations/store-cant-make-it'
 import { noSuchEvent } from '#lib/events/rules'
 import { guestState } from '#lib/events/rules-guest-state'
 import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats-and-waitlist/commands'
@@ -34,6 +35,10 @@ export async function checkIn(
     if (!seats) return noSuchEvent()
     const changed = came ? await markCheckedIn(tx, actor, seats, person) : ok(await undoCheckIn(tx, eventId, personId))
     if (!changed.ok) return changed
+
+    // Undoing a check-in brings back the no of a guest who had said so.
+    if (!came && person) await requestNotesAfterNo(tx, [eventId], person.email)
+
     const detail = { personId, came }
     if (changed.value)
       await recordAuditEntry(tx, actor, { act: 'guest-checked-in', subject: 'event', subjectId: eventId, detail })

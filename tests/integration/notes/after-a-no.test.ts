@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { checkIn } from '#lib/events/check-in/commands'
 import { getEvent } from '#lib/events/pages/queries'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -8,7 +9,15 @@ import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellati
 import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { aMember, valued } from '#tests/support/factories'
-import { announce, decline, endWithNotes, mailsTo, newsFor, saveSeatAndCancel } from '#tests/support/invited-people'
+import {
+  announce,
+  decline,
+  endWithNotes,
+  mailsTo,
+  newsFor,
+  saveSeatAndCancel,
+  timesIn,
+} from '#tests/support/invited-people'
 import { tokenIn } from '#tests/support/mails'
 import { threeEvents } from '#tests/support/three-events'
 
@@ -65,6 +74,17 @@ it('removes it when they save a seat, but keeps a request that they made themsel
   valued(await rsvpAsMember(ana, first))
   expect(await db().notesRequest.findMany()).toMatchObject([{ afterNo: false }])
   expect(await getThankYouRecipientCount(olga, first)).toMatchObject({ guests: 1, asked: 0 })
+})
+
+it('stores it again when a check-in by mistake is undone', async () => {
+  const { olga, first, ana } = await invited()
+  valued(await saveSeatAndCancel(ana, first))
+  await db().event.update({ where: { id: first }, data: timesIn(0) })
+
+  for (const came of [true, false]) {
+    valued(await checkIn(olga, first, { personId: ana.id, came }))
+    expect(await db().notesRequest.count()).toBe(came ? 0 : 1)
+  }
 })
 
 it('still sends them after the answer has lapsed', async () => {

@@ -22,7 +22,9 @@ async function* listed(world: World, event: StoredEvent): AsyncIterable<Breach> 
 
   for (const person of world.people.filter(({ blocked }) => !blocked)) {
     const rsvp = rsvpOf(event, person)
-    const saidNo = rsvp ? rsvp.cancelledFrom !== null : meetingOf(world, event).declined.has(person.name)
+    const saidNo = rsvp
+      ? rsvp.status === 'cancelled' && rsvp.cancelledFrom !== null
+      : meetingOf(world, event).declined.has(person.name)
     const isListed = group?.people.some(({ email }) => email === person.email) ?? false
     if (saidNo !== isListed)
       yield new Breach('Saying no: the organizer sees who can’t make it', `${person.name}, ${labelOf(event)}`)
