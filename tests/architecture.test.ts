@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { ownEventFilters } from '#tests/support/architecture-event-status'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
 import { checkImport, importCycles, misplacedFileProblem } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
@@ -55,6 +56,7 @@ describe('the file tree', () => {
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
   it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
+  it('has only the named filters on an event’s status', () => expect(all(ownEventFilters)).toEqual([]))
   it('gets the names of guests from `joinPersonVisibleToViewerSql`', () => expect(all(check.guestNames)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
@@ -216,6 +218,77 @@ describe('the checks', () => {
     [check.maxLengthAttributes, 'app/x/page.tsx', 'const props = { maxLength: 60 }'],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
+
+  const inSql = (condition: string) =>
+    `db().$queryRaw\`SELECT 1 FROM "Notes" n JOIN "Event" x ON true WHERE ${condition}\``
+
+  it.each([
+    ...[
+      `x."status" <> 'draft'`,
+      `x.status != 'draft'`,
+      `x."status"='published'`,
+      `x."status"::text = 'published'`,
+      `x."status" IN ('published', 'cancelled')`,
+      `x."status" not in ('draft')`,
+      `x."status" = ANY('{published,cancelled}')`,
+      `x."status" IS DISTINCT FROM 'draft'`,
+      `x."status" = $\{wanted}`,
+      `'draft' <> x."status"`,
+      `CASE x."status" WHEN 'draft' THEN false END`,
+      `"Event"."status" <> 'draft'`,
+    ].map(inSql),
+    'Prisma.sql`e."status" <> \'draft\'`',
+    'tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" IN (SELECT "eventId" FROM "Notes") AND status = \'published\'`',
+    "tx.event.findMany({ where: { status: 'published' } })",
+    "tx.event.findMany({ where: { status: { not: 'draft' } } })",
+    "tx.event.count({ where: { status: { in: ['published', 'cancelled'] } } })",
+    "tx.event.count({ where: { status: { equals: 'published' } } })",
+    "tx.event.count({ where: { OR: [{ id }, { NOT: { status: 'draft' } }] } })",
+    'tx.event.count({ where: { status } })',
+    "tx.notes.findMany({ where: { status: 'published', event: { status: { notIn: ['draft'] } } } })",
+    "tx.series.findMany({ include: { events: { where: { status: 'published' } } } })",
+    "const where = { status: 'published' } as const\nreturn tx.event.count({ where })",
+    "const event = { status: 'published' } as const\nreturn tx.rsvp.count({ where: { personId, event } })",
+    "const shown = { status: 'published' } as const\nreturn tx.event.count({ where: { ...shown, id } })",
+    "export const shown: Prisma.EventWhereInput = { status: 'published' }",
+    "if (event.status === 'draft' && !isOrganizer(actor)) return null",
+    "rows.filter(({ status }) => status !== 'draft')",
+    "rows.filter((row) => row.status === 'published')",
+    "if (event.status !== 'published' || isOver(event)) return null",
+    "type Status = 'draft' | 'published' | 'cancelled'",
+    "z.enum(['published', 'cancelled', 'draft'])",
+    'function f(event: { status: string }) {}',
+    'type Row = { status: string; overAt: Date }',
+  ])('refuse a filter on an event’s status: %s', (text) =>
+    expect(ownEventFilters(source('lib/events/store.ts', text))).toHaveLength(1),
+  )
+
+  it.each([
+    `CREATE TRIGGER a AFTER UPDATE ON "Event" FOR EACH ROW WHEN (NEW."status" <> 'draft') EXECUTE FUNCTION f();`,
+    `CREATE FUNCTION f(source "Event") RETURNS boolean LANGUAGE sql AS $$ SELECT source."status" <> 'draft' $$;`,
+    `CREATE FUNCTION f() RETURNS trigger SET jit = off AS $$ BEGIN IF NEW."status" = 'draft' THEN RETURN NULL; END IF; END $$;
+     CREATE TRIGGER a AFTER UPDATE ON "Event" FOR EACH ROW EXECUTE FUNCTION f();`,
+  ])('refuse a filter on an event’s status in the database: %s', (text) =>
+    expect(ownEventFilters(source('prisma/sql/a.sql', text))).toHaveLength(1),
+  )
+
+  it.each([
+    inSql(`n."status" = 'published' AND event_is_public(x)`),
+    'tx.$queryRaw`SELECT 1 FROM "Event" e WHERE EXISTS (SELECT FROM "Entry" WHERE "status" = \'published\')`',
+    'tx.$queryRaw`SELECT 1 FROM "Event" e JOIN "Rsvp" r ON r."status" <> \'cancelled\'`',
+    'tx.$executeRaw`UPDATE "Event" SET "status" = \'published\' WHERE "id" = 1`',
+    "tx.notes.findMany({ where: { status: 'published', event: publicEvents } })",
+    "tx.event.findMany({ where: { notes: { status: 'published' } }, select: { status: true } })",
+    "tx.event.count({ where: { rsvps: { some: { status: { not: 'cancelled' } } } } })",
+    "const seat = { status: { not: 'cancelled' } }\ntx.event.count({ where: { rsvps: { some: seat } } })",
+    "tx.event.update({ where: { id }, data: { status: 'published' } })",
+    "if (notes?.status === 'draft' || message.status === 'draft') return null",
+    "if (event.status === 'cancelled') return null",
+    "type NotesStatus = 'draft' | 'published'",
+    "// event.status !== 'draft'",
+  ])('accept the statuses of other things, and changes: %s', (text) =>
+    expect(ownEventFilters(source('lib/events/store.ts', text))).toEqual([]),
+  )
 
   it('accept valid code', () => {
     const handlers = 'export const dynamic = 1\nexport const GET = handle({}, work)\nexport const POST = handleForm(\n'

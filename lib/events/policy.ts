@@ -1,11 +1,12 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { type EventStatus, isPublicEvent } from './rules-status.ts'
 
 export function mayEditEvents(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 
 /** Organizers see the guest list; the event's moderators do once it is published. */
-export function maySeeGuests(actor: Actor, event: { status: string; moderatorIds: readonly string[] }): boolean {
+export function maySeeGuests(actor: Actor, event: { status: EventStatus; moderatorIds: readonly string[] }): boolean {
   if (isOrganizer(actor)) return true
   return maySeeEvent(actor, event) && actor.kind === 'member' && event.moderatorIds.includes(actor.id)
 }
@@ -14,6 +15,6 @@ export function maySeeEmailAddresses(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 
-export function maySeeEvent(actor: Actor, event: { status: string }): boolean {
-  return event.status !== 'draft' || isOrganizer(actor)
+export function maySeeEvent(actor: Actor, event: { status: EventStatus }): boolean {
+  return isPublicEvent(event) || isOrganizer(actor)
 }

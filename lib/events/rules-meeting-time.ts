@@ -1,10 +1,12 @@
+import type { EventStatus } from './rules-status.ts'
+
 // The one definition of when people meet, for the server and the browser.
 
 /** In ms: how long before the start of an event its meeting opens. */
 const opensEarlyMs = 15 * 60_000
 
 type Time = Date | string | number
-export type EventTimes = { status: string; startsAt: Time; overAt: Time; hasTime?: boolean }
+export type EventTimes = { status: EventStatus; startsAt: Time; overAt: Time; hasTime?: boolean }
 
 /** When Join opens, and with it the meeting. An event that has only a date doesn't open early. */
 export function meetingOpensAt({ startsAt, hasTime = true }: Pick<EventTimes, 'startsAt' | 'hasTime'>): Date {

@@ -2,6 +2,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText } from '#lib/search/rules-words'
 import { t } from '#lib/translation/t'
+import { type EventState, isPublicEvent } from './rules-status.ts'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {
@@ -16,10 +17,8 @@ export function noSuchSeries(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-series', t('We can’t find that series.'))
 }
 
-type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
-
 export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<null> {
-  if (event.status === 'draft') return noSuchEvent()
+  if (!isPublicEvent(event)) return noSuchEvent()
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
   if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
   return ok(null)

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { eventStatuses } from './rules-status.ts'
 import { eventModes } from './schema.ts'
 import { pick, pickFromEachSetting, publicSettings } from './schema-settings.ts'
 
@@ -11,7 +12,7 @@ export const eventView = z.strictObject({
   id: z.uuid().describe('Also the `boardId` of the event’s board.'),
   slug: z.string(),
   title: z.string(),
-  status: z.enum(['draft', 'published', 'cancelled']),
+  status: z.enum(eventStatuses),
   mode: z.enum(eventModes),
   startsAt: z.iso.datetime(),
   endsAt: z.iso.datetime().describe('The planned end.'),

@@ -1,4 +1,5 @@
 import type { Tx } from '#lib/db/client'
+import { type EventStatus, isPublicEvent } from './rules-status.ts'
 
 /** Takes an advisory lock until commit, so that only one transaction at a time chooses a slug. */
 export async function lockSlugs(tx: Tx): Promise<void> {
@@ -23,12 +24,12 @@ export async function readTakenSlugs(tx: Tx): Promise<Set<string>> {
 /** Changes an event’s slug. The old one keeps redirecting, unless the event is still a draft. */
 export async function changeSlug(
   tx: Tx,
-  before: { id: string; slug: string; status: string },
+  before: { id: string; slug: string; status: EventStatus },
   to: string,
 ): Promise<void> {
-  const { id: eventId, slug: from, status } = before
+  const { id: eventId, slug: from } = before
   if (from === to) return
-  if (status !== 'draft') {
+  if (isPublicEvent(before)) {
     await tx.formerSlug.deleteMany({ where: { slug: to } })
     await tx.formerSlug.createMany({ data: [{ slug: from, eventId }], skipDuplicates: true })
   }

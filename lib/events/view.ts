@@ -5,6 +5,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
+import type { EventStatus } from './rules-status.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { eventView, publicEvent } from './schema-event-view.ts'
 
@@ -110,7 +111,10 @@ export function callLinkHint({ mode, status }: { mode: EventMode; status: string
 }
 
 /** Where an event takes place, as text. It never has the link to the call. */
-export function placeLabel(event: { mode: EventMode; place: string | null; status: string }, past: boolean): string {
+export function placeLabel(
+  event: { mode: EventMode; place: string | null; status: EventStatus },
+  past: boolean,
+): string {
   return past
     ? formatPastPlace(event)
     : [formatShortPlace(event), callLinkHint(event, false)].filter(Boolean).join('. ')

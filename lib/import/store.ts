@@ -46,7 +46,7 @@ export type KnownEvent = {
 /** Lists the events on these days, except skipped dates of a series. An empty draft of notes counts as no notes. */
 export function listEventsOnDates(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
   return tx.$queryRaw`
-    SELECT e."id", e."title", e."date", e."startTime", e."status" = 'cancelled' AS "isCancelled",
+    SELECT e."id", e."title", e."date", e."startTime", event_is_canceled(e) AS "isCancelled",
            coalesce(n."markdown" ~ '\\S' OR n."photos" <> '[]', false) AS "hasNotes"
       FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id"
      WHERE e."date" = ANY(${dates}::text[]) AND e."skippedFrom" IS NULL`
@@ -59,7 +59,7 @@ export function listBoardsAcceptingTopics(
 ): Promise<{ id: string; title: string; date: string }[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
-     WHERE e."status" <> 'cancelled' AND e."skippedFrom" IS NULL
+     WHERE NOT event_is_canceled(e) AND e."skippedFrom" IS NULL
        AND (e."id" = ${eventId}::uuid OR (e."overAt" > clock_timestamp() AND b."stage" IS DISTINCT FROM 'closed'))
      ORDER BY (e."id" = ${eventId}::uuid) DESC, e."startsAt", e."id" LIMIT 50`
 }

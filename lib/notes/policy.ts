@@ -1,7 +1,8 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { maySeeEvent } from '#lib/events/policy'
+import { type EventStatus, isPublicEvent } from '#lib/events/rules-status'
 
-type Moderated = { moderatorIds: readonly string[]; event: { status: string } }
+type Moderated = { moderatorIds: readonly string[]; event: { status: EventStatus } }
 
 /** Organizers and a published event’s moderators may edit notes. `checkMayEditNotes` also lets note-takers edit a draft. */
 export function mayEditNotes(actor: Actor, { event, moderatorIds }: Moderated): boolean {
@@ -16,8 +17,8 @@ export function mayPublishNotes(actor: Actor): boolean {
 /** Everyone can read published notes, unless their event is a draft. Only editors can read other notes. */
 export function mayReadNotes(
   actor: Actor,
-  { status, event }: { status: 'draft' | 'published'; event: { status: string; moderatorIds: readonly string[] } },
+  { status, event }: { status: 'draft' | 'published'; event: { status: EventStatus; moderatorIds: readonly string[] } },
 ): boolean {
-  const isPublic = status === 'published' && event.status !== 'draft'
+  const isPublic = status === 'published' && isPublicEvent(event)
   return isPublic || mayEditNotes(actor, { event, moderatorIds: event.moderatorIds })
 }

@@ -6,6 +6,7 @@ import { countAttendance } from '#lib/events/attendance/store'
 import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { getPicture } from '#lib/events/pictures/queries'
 import { listCovers } from '#lib/events/pictures/store'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { isId } from '#lib/ids'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { pictureIdOf } from '#lib/markdown/links'
@@ -77,7 +78,7 @@ export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Pr
 }
 
 async function buildRecapPost({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {
-  if (notes?.status !== 'published' || event.status === 'draft') return null
+  if (notes?.status !== 'published' || !isPublicEvent(event)) return null
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
   const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
@@ -132,6 +133,6 @@ export async function getNotesWithResolvedLinks(
   // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after
   // `resolveLinks` has replaced any broken link inside a heading with text.
   const resolved = await resolveLinks(actor, withHeadingAnchors(tree, headings, null), { source: `notes:${event.id}` })
-  const isPublic = status === 'published' && event.status !== 'draft'
+  const isPublic = status === 'published' && isPublicEvent(event)
   return { tree: isPublic ? withHeadingAnchors(resolved, headings, event.slug) : resolved, backlinks }
 }

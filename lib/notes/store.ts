@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
+import { publicEvents } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
 import type { BoardNotes, Confidentiality, DraftTopic } from '#lib/notes/text/rules'
@@ -100,7 +101,7 @@ type ListedNotes = Pick<NotesExtras, 'photos'> & {
 /** Published notes, latest event first. Leaves out the notes of unpublished events. */
 export async function listPublishedNotesRows(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
   const rows = await tx.notes.findMany({
-    where: { status: 'published', event: { status: { not: 'draft' } } },
+    where: { status: 'published', event: publicEvents },
     select: {
       eventId: true,
       tree: true,

@@ -1,4 +1,5 @@
 import type { Tx } from '#lib/db/client'
+import { publicEvents, publishedAndUpcomingEvents, publishedEvents } from '#lib/events/rules-status'
 import { newId } from '#lib/ids'
 import type { SeedPerson } from '#prisma/seed/types'
 
@@ -22,18 +23,18 @@ export async function lockSite(tx: Tx): Promise<void> {
 }
 
 export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
-  return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
+  return (await tx.event.count({ where: publishedAndUpcomingEvents(now) })) > 0
 }
 
 /** The number of past and future events whose title contains `title`. Drafts don't count. */
 export async function countEventsByTitle(tx: Tx, title: string): Promise<number> {
-  return tx.event.count({ where: { status: { not: 'draft' }, title: { contains: title } } })
+  return tx.event.count({ where: { ...publicEvents, title: { contains: title } } })
 }
 
 /** The published events of a series that have not started, in order. */
 export async function listUpcomingSeriesEvents(tx: Tx, seriesId: string, now: Date) {
   return tx.event.findMany({
-    where: { seriesId, status: 'published', startsAt: { gt: now } },
+    where: { seriesId, ...publishedEvents, startsAt: { gt: now } },
     include: { board: { select: { version: true } } },
     orderBy: { startsAt: 'asc' },
   })

@@ -113,9 +113,13 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
   SELECT t."boardId", t."id" FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
   WHERE b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL))`
 
-/** SQL condition: the searcher may see the index row `s`. Topics and notes are visible if their event `e` is. */
-const isVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
-  ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
+/** SQL condition: the searcher may see the event `e`, if there is one. That also decides about its topics and notes. */
+const isEventVisibleSql = ({ organizer }: Searcher) =>
+  organizer ? Prisma.sql`true` : Prisma.sql`(e."id" IS NULL OR event_is_public(e))`
+
+/** SQL condition: the searcher may see the index row `s`, provided that they may see its event. */
+const isItemVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
+  ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND NOT ${isSecret}`}
   AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(filterSearchableKinds(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
 const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
@@ -135,7 +139,8 @@ function matchingRowsSql(query: Query, who: Searcher, where: Prisma.Sql): Prisma
   // the index and scan the table, expecting to reach the LIMIT early.
   const date = Prisma.sql`coalesce(e."date", ${mentionDayInRangeSql(query)}, s."day")`
   return Prisma.sql`
-    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${isVisibleSql(who)} AND (${isWithinDates(query, date)})::int = 1`
+    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId"
+    WHERE ${where} AND ${isEventVisibleSql(who)} AND ${isItemVisibleSql(who)} AND (${isWithinDates(query, date)})::int = 1`
 }
 
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
@@ -167,14 +172,14 @@ export function candidatesToScoreSql(query: Query, who: Searcher, compiled: stri
 function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[] {
   const columns = Prisma.sql`s."kind", s."ownerId", s."id"`
   const events = Prisma.sql`
-    SELECT "id", "status", "date" FROM "Event" e WHERE ${isWithinDates(query, Prisma.sql`e."date"`)}
-      AND (${who.organizer} OR "status" <> 'draft') ORDER BY "date" DESC`
+    SELECT "id", "date" FROM "Event" e WHERE ${isWithinDates(query, Prisma.sql`e."date"`)}
+      AND (${who.organizer} OR event_is_public(e)) ORDER BY "date" DESC`
   const ofEvents = Prisma.sql`(
     SELECT ${columns}, e."date"
     FROM (${events}) e,
       LATERAL (
         SELECT ${columns} FROM "SearchItem" s
-        WHERE ${isOfKind(filterSearchableKinds(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${isVisibleSql(who)}
+        WHERE ${isOfKind(filterSearchableKinds(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${isItemVisibleSql(who)}
         ORDER BY s."kind", s."id" LIMIT ${most}) s
     ORDER BY e."date" DESC, s."kind", s."id" LIMIT ${most})`
   const mentioned = Prisma.sql`(
@@ -186,8 +191,8 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
   const ofTheirOwn = filterSearchableKinds((kind) => kind.date === 'own').map(
     (kind) => Prisma.sql`(
     SELECT ${columns}, s."day" AS "date"
-    FROM "SearchItem" s, (SELECT NULL::uuid AS "id", NULL::"EventStatus" AS "status") e
-    WHERE ${isOfKind([kind])} AND ${isVisibleSql(who)} AND ${isWithinDates(query, Prisma.sql`s."day"`)}
+    FROM "SearchItem" s
+    WHERE ${isOfKind([kind])} AND ${isItemVisibleSql(who)} AND ${isWithinDates(query, Prisma.sql`s."day"`)}
       AND (s."mentioned" = '{}' OR ${mentionDayInRangeSql(query)} IS NULL)
       AND ${after === null ? Prisma.sql`true` : Prisma.sql`${date} > ${after}`}
     ORDER BY ${date} DESC NULLS LAST, s."id" LIMIT ${most})`,
@@ -232,7 +237,7 @@ export async function readRankedItems(
   )
   const items = await tx.$queryRaw<FoundItem[]>`
     SELECT s."kind", s."id", s."label", s."address", s."title", coalesce(e."date", s."day") AS "date", s."mentioned", s."public",
-           e."slug" AS "eventSlug", e."title" AS "eventTitle", e."status"::text AS "eventStatus", found."score"::float,
+           e."slug" AS "eventSlug", e."title" AS "eventTitle", event_is_public(e) AS "eventIsPublic", found."score"::float,
            array_remove(${textArray(lacking)}, NULL) AS "missing",
            substr(s."body", greatest(1, (
              SELECT min(nullif(strpos(lower(' ' || s."body"), start), 0)) FROM unnest(${starts}::text[]) start) - 200), 800) AS "body"
@@ -318,7 +323,7 @@ export async function listMatchingIds(
 /** The site’s time zone, and the days of the first and the latest event that has begun. */
 export async function readTimeZoneAndEventDateRange(tx: Tx, now: Date): Promise<Omit<Calendar, 'today'>> {
   const site = await tx.site.findFirst({ select: { timeZone: true } })
-  const where = { status: 'published', startsAt: { lte: now } } as const
-  const { _min, _max } = await tx.event.aggregate({ where, _min: { date: true }, _max: { date: true } })
-  return { timeZone: site?.timeZone ?? 'UTC', firstEvent: _min.date, lastEvent: _max.date }
+  const [days] = await tx.$queryRaw<{ first: string | null; last: string | null }[]>`
+    SELECT min(e."date") AS "first", max(e."date") AS "last" FROM "Event" e WHERE event_is_published(e) AND e."startsAt" <= ${now}`
+  return { timeZone: site?.timeZone ?? 'UTC', firstEvent: days?.first ?? null, lastEvent: days?.last ?? null }
 }

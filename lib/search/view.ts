@@ -17,7 +17,7 @@ export type FoundItem = {
   public: boolean
   eventSlug: string | null
   eventTitle: string | null
-  eventStatus: string | null
+  eventIsPublic: boolean | null
   score: number
   /** The search words that this item lacks, if it is a partial match. */
   missing: string[]
@@ -56,7 +56,7 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
     event: kind === 'topic' ? eventTitle : null,
     date: item.date,
     mentioned,
-    draft: !item.public || (kind !== 'event' && item.eventStatus === 'draft'),
+    draft: !item.public || (kind !== 'event' && item.eventIsPublic === false),
     excerpt: markMatches(excerptAround(item.body, matchesIn), matchesIn),
     missing,
   }

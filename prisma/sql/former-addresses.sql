@@ -10,7 +10,7 @@ BEGIN
   RETURN NEW;
 END $$;
 CREATE TRIGGER keep_public_address AFTER UPDATE OF "status" ON "Event" FOR EACH ROW
-  WHEN (OLD."status" <> 'draft' AND NEW."status" = 'draft') EXECUTE FUNCTION keep_public_address();
+  WHEN (event_is_public(OLD) AND NOT event_is_public(NEW)) EXECUTE FUNCTION keep_public_address();
 CREATE TRIGGER keep_public_address BEFORE UPDATE OF "status" ON "Entry" FOR EACH ROW
   WHEN (OLD."status" <> 'draft' AND NEW."status" = 'draft') EXECUTE FUNCTION keep_public_address();
 CREATE TRIGGER keep_public_address BEFORE UPDATE OF "day" ON "NotesTopic" FOR EACH ROW

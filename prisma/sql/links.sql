@@ -85,7 +85,7 @@ BEGIN
     UNION ALL SELECT 'resource', r."id", r."title", r."slug", NULL FROM "Resource" r WHERE r."id" = target
     UNION ALL SELECT CASE WHEN n."eventId" IS NULL THEN 'event' ELSE 'notes' END, e."id", e."title", e."slug", NULL
       FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published' AND wanted NOT LIKE '/events/%'
-     WHERE e."id" = target AND e."status" <> 'draft' AND (n."eventId" IS NOT NULL OR wanted NOT LIKE '/notes/%')
+     WHERE e."id" = target AND event_is_public(e) AND (n."eventId" IS NOT NULL OR wanted NOT LIKE '/notes/%')
     UNION ALL SELECT 'topic', t."id", t."title", e."slug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
      WHERE t."id" = target AND t."day" IS NOT NULL
     LIMIT 1;
@@ -106,7 +106,7 @@ BEGIN
       (SELECT coalesce(p."id", r."id") FROM "LibraryKey" k LEFT JOIN "Entry" p ON p."id" = k."entryId" LEFT JOIN "Resource" r ON r."id" = k."resourceId"
         WHERE k."key" = wanted AND name_key(coalesce(p."title", r."title")) = wanted ORDER BY k."rank", k."createdAt", k."id" LIMIT 1),
       (SELECT e."id" FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
-        WHERE name_key(e."title") = wanted AND e."status" <> 'draft'
+        WHERE name_key(e."title") = wanted AND event_is_public(e)
         ORDER BY e."id" IS NOT DISTINCT FROM own, n."eventId" IS NULL, e."startsAt" DESC, e."id" LIMIT 1),
       (SELECT t."id" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
         WHERE name_key(t."title") = wanted AND t."day" IS NOT NULL AND t."slug" <> ''

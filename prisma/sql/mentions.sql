@@ -21,7 +21,7 @@ CREATE TRIGGER mentions_lock BEFORE INSERT OR DELETE OR UPDATE OF "tree", "sourc
 CREATE FUNCTION notes_day(event_id uuid) RETURNS text LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
 BEGIN
   RETURN (SELECT e."date" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
-    WHERE n."eventId" = event_id AND n."status" = 'published' AND e."status" <> 'draft');
+    WHERE n."eventId" = event_id AND n."status" = 'published' AND event_is_public(e));
 END $$;
 
 -- Fills the derived columns of a resource or a topic of notes.
@@ -151,7 +151,7 @@ CREATE TRIGGER mentions_rows AFTER INSERT ON "Notes" FOR EACH ROW WHEN (NEW."sta
 CREATE TRIGGER mentions_changes AFTER UPDATE ON "Notes" FOR EACH ROW
   WHEN (OLD."status" <> NEW."status" OR (NEW."status" = 'published' AND OLD."tree" <> NEW."tree")) EXECUTE FUNCTION mentions_write();
 CREATE TRIGGER mentions_changes AFTER UPDATE ON "Event" FOR EACH ROW
-  WHEN ((OLD."date", OLD."status" = 'draft') IS DISTINCT FROM (NEW."date", NEW."status" = 'draft')) EXECUTE FUNCTION mentions_write();
+  WHEN ((OLD."date", event_is_public(OLD)) IS DISTINCT FROM (NEW."date", event_is_public(NEW))) EXECUTE FUNCTION mentions_write();
 
 -- Updates mentions to the current target of their key.
 CREATE FUNCTION mentions_follow_key() RETURNS trigger LANGUAGE plpgsql

@@ -22,7 +22,7 @@ BEGIN
   WITH wanted AS (
     SELECT e."id", w.* FROM "Event" e,
       LATERAL (SELECT e."overAt" > clock_timestamp() AS upcoming) t,
-      LATERAL (SELECT e."status" <> 'draft' OR NOT t.upcoming AS promised) p,
+      LATERAL (SELECT event_is_public(e) OR NOT t.upcoming AS promised) p,
       LATERAL (SELECT NEW."notesHidden" OR e."notesHidden" AND (p.promised OR OLD."notesHidden" IS NOT TRUE) AS hidden,
         NEW."chathamHouse" AND t.upcoming OR e."chathamHouse" AND (p.promised OR OLD."chathamHouse" IS NOT TRUE) AS ruled) w
     WHERE (e."notesHidden", e."chathamHouse") <> (w.hidden, w.ruled)

@@ -37,7 +37,7 @@ BEGIN
   item."body" := concat_ws(' ', nullif(search_text(source."summaryTree"), ''), (
     SELECT string_agg(concat_ws(': ', r ->> 'name', r ->> 'line'), ' · ' ORDER BY n)
       FROM jsonb_array_elements(source."with") WITH ORDINALITY t(r, n)));
-  item."day" := source."date"; item."public" := source."status" <> 'draft'; item."names" := search_fold(source."title");
+  item."day" := source."date"; item."public" := event_is_public(source); item."names" := search_fold(source."title");
   item."words" := search_marks('{event}', '{}') || search_when(source."date") || search_words(source."title", 'A')
     || search_words(CASE WHEN source."mode" <> 'online' THEN source."place" END, 'B') || search_words(item."body", 'C')
     || search_initials(source."title", true);

@@ -24,7 +24,7 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER webhook_published AFTER UPDATE ON "Event" FOR EACH ROW
-  WHEN (OLD."status" = 'draft' AND NEW."status" = 'published') EXECUTE FUNCTION webhook_tell('event.published', 'id');
+  WHEN (NOT event_is_public(OLD) AND event_is_published(NEW)) EXECUTE FUNCTION webhook_tell('event.published', 'id');
 CREATE TRIGGER webhook_published AFTER UPDATE ON "Notes" FOR EACH ROW
   WHEN (OLD."status" <> NEW."status" AND NEW."status" = 'published') EXECUTE FUNCTION webhook_tell('notes.published', 'eventId');
 CREATE TRIGGER webhook_added AFTER INSERT ON "Rsvp" FOR EACH ROW

@@ -117,8 +117,8 @@ export const kernelLike =
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
 
 /**
- * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt`, and for reading guests'
- * names.
+ * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt` or an event's status, and for
+ * reading guests' names.
  */
 export const exemptFiles = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
@@ -127,6 +127,66 @@ export const exemptFiles = {
     'lib/events/rules-event-row.ts',
     'lib/events/changes/rules-reschedule-and-cancel.ts',
     'lib/import/content/fit-to-site-limits.ts',
+  ],
+  /** These files and folders set an event's status or show it in words, so they may compare it. Their queries may not. */
+  eventStatusChanges: [
+    'lib/events/changes/',
+    'lib/events/edit/commands.ts',
+    'lib/events/series/commands.ts',
+    'lib/events/series/commands-end.ts',
+    'lib/import/content/',
+    'components/events/overview/',
+    'components/events/past-events.tsx',
+    'components/events/rsvp/rsvp-card.tsx',
+    'components/events/series/publish-drafts-notice.tsx',
+    'app/organize/events/',
+  ],
+  /** Not yet converted. */
+  eventFiltersLeft: [
+    'lib/board/live/room.ts',
+    'lib/board/model/state.ts',
+    'lib/board/queries-carry-over.ts',
+    'lib/board/queries.ts',
+    'lib/board/store/carry-over.ts',
+    'lib/board/store/notes-with-urls.ts',
+    'lib/board/write/access-refusals.ts',
+    'lib/board/write/command-batch.ts',
+    'lib/events/check-in/rules.ts',
+    'lib/events/commands-inherited-privacy.ts',
+    'lib/events/edit/api.ts',
+    'lib/events/invitations/new-subscribers.ts',
+    'lib/events/invitations/rules.ts',
+    'lib/events/invitations/store-calendar.ts',
+    'lib/events/invitations/store.ts',
+    'lib/events/meeting-links/api.ts',
+    'lib/events/meeting-links/meeting-links.ts',
+    'lib/events/messages/mail.ts',
+    'lib/events/messages/queries.ts',
+    'lib/events/messages/rules.ts',
+    'lib/events/messages/store.ts',
+    'lib/events/pages/api.ts',
+    'lib/events/recurrence/rules.ts',
+    'lib/events/recurrence/store.ts',
+    'lib/events/rsvp/invitation.ts',
+    'lib/events/rsvp/mail-waitlisted.ts',
+    'lib/events/rsvp/mail.ts',
+    'lib/events/rsvp/remembered-seat.ts',
+    'lib/events/rsvp/undo-series-booking.ts',
+    'lib/events/series/view.ts',
+    'lib/events/store-create-board.ts',
+    'lib/events/store-guest-names.ts',
+    'lib/events/venue/api.ts',
+    'lib/events/view.ts',
+    'lib/export/community/schema.ts',
+    'lib/import/community/write-events-and-boards.ts',
+    'lib/notes/board-privacy.ts',
+    'lib/notes/emails/email-requests.ts',
+    'lib/notes/emails/mail.ts',
+    'lib/notes/emails/missed-event.ts',
+    'lib/notes/feedback/turnout.ts',
+    'lib/notes/highlights/queries-teaser.ts',
+    'lib/notes/highlights/queries.ts',
+    'lib/site/pictures/store.ts',
   ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.

@@ -7,7 +7,7 @@ import { exemptFiles } from '#tests/support/architecture-layout'
 // Each check returns one line per violation.
 
 /** Strips comments, so that a word in one is not a violation. */
-const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm, '')
+export const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm, '')
 
 /** Handlers under app/api must be made by `handle` or `handleForm`. */
 export function unwrappedHandlers({ path, text }: Source): string[] {

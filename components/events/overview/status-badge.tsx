@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
+import type { EventStatus } from '#lib/events/rules-status'
 import { t } from '#lib/translation/t'
 
 type Props = {
-  event: { status: 'draft' | 'published' | 'cancelled'; startsAt: string; overAt: string; hasTime: boolean }
+  event: { status: EventStatus; startsAt: string; overAt: string; hasTime: boolean }
   now: Date
 }
 

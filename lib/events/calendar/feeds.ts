@@ -7,6 +7,7 @@ import type { Prisma } from '#lib/db/generated/client'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import { guestState, type RsvpState } from '#lib/events/rules-guest-state'
+import { canceledEvents, publicEvents, publishedEvents } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
 import { placeLabel } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
@@ -163,8 +164,8 @@ const spanQuery = ({ endedAfter, cancelledAfter, limit: most }: FeedSpan) =>
   ({
     where: {
       OR: [
-        { status: 'published', overAt: { gt: endedAfter } },
-        { status: 'cancelled', updatedAt: { gt: cancelledAfter } },
+        { ...publishedEvents, overAt: { gt: endedAfter } },
+        { ...canceledEvents, updatedAt: { gt: cancelledAfter } },
       ],
     },
     orderBy: [{ startsAt: 'desc' }, { id: 'asc' }],
@@ -208,7 +209,7 @@ async function listPersonalCalendarEvents(personId: string, span: FeedSpan): Pro
 
 async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> {
   const rows = await db().event.findMany({
-    where: { status: { not: 'draft' } },
+    where: publicEvents,
     orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }],
     take: limit,
     select: publicColumns,
@@ -219,7 +220,7 @@ async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> 
 /** The slug and modification time of public events, up to 20,000. */
 async function listEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
   return db().event.findMany({
-    where: { status: { not: 'draft' } },
+    where: publicEvents,
     select: { slug: true, updatedAt: true },
     orderBy: { id: 'asc' },
     take: 20_000,

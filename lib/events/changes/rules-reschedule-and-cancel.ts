@@ -1,7 +1,8 @@
+import type { EventState } from '#lib/events/rules-status'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
+type PlannedEvent = EventState & { endsAt: Date }
 
 /**
  * Checks the new time of an event with guests or invitees. It can't move from the future into the past (they would hear
@@ -9,7 +10,7 @@ type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; o
  * event whose board was closed early can still be postponed.
  */
 export function checkReschedule(
-  before: EventState,
+  before: PlannedEvent,
   after: { endsAt: Date },
   hasAudience: boolean,
   now: Date,
@@ -36,7 +37,7 @@ export function isPostponed(before: { endsAt: Date }, after: { startsAt: Date },
 
 const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
-export function checkMayCancelOrRestore(event: EventState, now: Date): Result<null> {
+export function checkMayCancelOrRestore(event: PlannedEvent, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', t('This is a draft, so no one has RSVP’d.'))
   if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
   return ok(null)

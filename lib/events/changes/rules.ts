@@ -1,6 +1,7 @@
 import type { Event } from '#lib/db/generated/client'
 import { nextCalendarSequenceIfInvited } from '#lib/events/rules'
 import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/rules-reminders'
+import { isPublicEvent, isPublishedAndUpcoming } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { EventBefore } from '#lib/mail/payload-and-template-types'
@@ -129,7 +130,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPostponed(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
-  const isUpcoming = after.status === 'published' && now < after.overAt
+  const isUpcoming = isPublishedAndUpcoming(after, now)
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = hasNewStart(before, after)
@@ -141,7 +142,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const [from, to] = [before.place, after.place]
   const isPublicNews = headline !== 'changed' || changes.some((what) => what !== 'link' && what !== 'details')
   const webhook = headline === 'published' ? 'event.published' : 'event.changed'
-  const hasWebhook = headline && isPublicNews && after.status !== 'draft' && situation.webhookKinds.includes(webhook)
+  const hasWebhook = headline && isPublicNews && isPublicEvent(after) && situation.webhookKinds.includes(webhook)
   const notified = isDeletion(removal)
     ? { notices: deletionNotices(before, situation, choices), invited: [] }
     : headline

@@ -1,6 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/attendance/store'
+import { publishedEvents } from '#lib/events/rules-status'
 import { type PendingThanks, thanksWindowMs } from './schema.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
@@ -10,7 +11,7 @@ const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
    WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestAttended})
      AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
-     AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${thanksWindow}
+     AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
@@ -89,7 +90,7 @@ export async function listFeedbackComments(tx: Tx, eventId: string): Promise<str
  */
 export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
-  const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }
+  const where = { ...publishedEvents, startsAt: { gt: new Date() }, ...among }
   const next = await tx.event.findFirst({ where, orderBy: { startsAt: 'asc' } })
   return next ?? (seriesId ? findNextPublishedEvent(tx, null, afterId) : null)
 }

@@ -1,7 +1,8 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { eventCard, eventMailSubjectOf, isOver, reviewRsvpRequestButton } from '#lib/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, reviewRsvpRequestButton } from '#lib/events/mail-parts/mail'
 import { findRsvpRequestForMail } from '#lib/events/rsvp/store'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
@@ -13,7 +14,7 @@ import { t } from '#lib/translation/t'
 export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
   'guest-asked': async ({ requestId, source, message }, to) => {
     const event = (await findRsvpRequestForMail(requestId))?.event
-    if (event?.status !== 'published' || isOver(event) || (await hasUnsubscribed(db(), to))) return null
+    if (!event || !isPublishedAndUpcoming(event, new Date()) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     return renderMail(
       eventMailSubjectOf(t('You’re invited'), event),

@@ -127,7 +127,7 @@ export type PastSeat = { id: string; title: string; startsAt: Date; timeZone: st
 export async function listPastEventsOfGuest(personId: string): Promise<PastSeat[]> {
   return db().$queryRaw<PastSeat[]>`
     SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestAttended} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND e."status" = 'published' AND e."overAt" <= now()
+     WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND event_is_published(e) AND e."overAt" <= now()
      ORDER BY e."startsAt" DESC LIMIT 20`
 }
 

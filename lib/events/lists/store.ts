@@ -7,6 +7,7 @@ import { walkIns } from '#lib/events/attendance/store-walk-ins'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
 import type { RsvpState } from '#lib/events/rules-guest-state'
 import { type Answer, questionsOf } from '#lib/events/rules-rsvp-questions'
+import { publishedEvents } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 import { pick, publicSettings } from '#lib/events/schema-settings'
 import {
@@ -148,7 +149,7 @@ export async function readMeetingLink(
     ],
   }
   return db().event.findFirst({
-    where: { id, status: 'published', ...theirs },
+    where: { id, ...publishedEvents, ...theirs },
     select: { mode: true, joinUrl: true },
   })
 }
@@ -158,7 +159,7 @@ type EventFilter = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet
 function eventFilterToSql({ ahead, drafts, among }: EventFilter): Prisma.Sql {
   const side = ahead ? isUpcoming : ahead === false ? Prisma.sql`NOT ${isUpcoming}` : Prisma.sql`true`
   const listed = among ? Prisma.sql`${side} AND e."id" = ANY(${[...among]}::uuid[])` : side
-  return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND e."status" <> 'draft'`
+  return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND event_is_public(e)`
 }
 
 /** Lists upcoming events soonest first. Past events, or all events (`ahead: null`), are listed latest first. */
@@ -193,7 +194,7 @@ export async function countEvents(filter: EventFilter): Promise<number> {
 export async function listEventsAfter(after: { id: string; startsAt: string }, limit: number): Promise<EventView[]> {
   const found = await db().$queryRaw<ViewRow[]>`
     SELECT ${columns} FROM "Event" e
-     WHERE e."status" = 'published' AND ${isUpcoming}
+     WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND (e."startsAt", e."id") > (${new Date(after.startsAt)}::timestamptz, ${after.id}::uuid)
      ORDER BY e."startsAt", e."id" LIMIT ${limit}`
   return found.map(eventViewOfRow)
@@ -255,7 +256,7 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
 /** The next published event, or the one that is running. */
 export async function readNextEvent(personId: string | null): Promise<EventPageView | null> {
   const [row] = await db().$queryRaw<PageRow[]>`
-    ${prepared} SELECT ${pageColumns(personId)} WHERE e."status" = 'published' AND ${isUpcoming}
+    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp())
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return row ? toEventPageView(row) : null
 }
@@ -274,9 +275,9 @@ export type MyRsvp = {
 export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
   return db().$queryRaw<MyRsvp[]>`
     SELECT e."slug", e."title", e."startsAt", e."timeZone", ${guestStateSql('r')} AS "state",
-      e."status" = 'cancelled' AS "off"
+      event_is_canceled(e) AS "off"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."personId" = ${personId}::uuid AND ${isUpcoming} AND e."status" <> 'draft'
+     WHERE r."personId" = ${personId}::uuid AND ${isUpcoming} AND event_is_public(e)
      ORDER BY e."startsAt", e."id" LIMIT 100`
 }
 

@@ -13,6 +13,7 @@ import {
 } from '#lib/events/calendar/queries'
 import { personalMeetingUrlOf, seatUrlOf } from '#lib/events/meeting-links/meeting-links'
 import { coverImageForMail } from '#lib/events/pictures/mail'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import * as store from '#lib/events/store'
 import { markJoinLinkSent } from '#lib/events/store'
 import { directionsAndQrCodeBlocks } from '#lib/events/venue/mail'
@@ -148,7 +149,7 @@ export async function readEventButton(
   label: string,
 ): Promise<MailBlock> {
   const toPage = { link: { label, url: env().siteUrl + paths.event(event.slug) } }
-  if (!to || event.status !== 'published' || isOver(event)) return toPage
+  if (!to || !isPublishedAndUpcoming(event, new Date())) return toPage
 
   const rsvp = await db().rsvp.findFirst({
     where: { eventId: event.id, person: { email: to }, status: { not: 'cancelled' } },

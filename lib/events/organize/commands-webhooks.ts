@@ -5,6 +5,7 @@ import { env } from '#lib/env'
 import { eventUrl } from '#lib/events/calendar/queries'
 import { readEvent } from '#lib/events/lists/store'
 import { guestState, type RsvpState } from '#lib/events/rules-guest-state'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { seatsTakenLabel } from '#lib/events/seats-and-waitlist/view'
 import { findEvent, findRsvpForWebhook } from '#lib/events/store'
 import { toPublicEvent } from '#lib/events/view'
@@ -48,7 +49,7 @@ export async function queueWebhookDeliveries({
   const stored = kind === 'rsvp.changed' ? await findRsvpForWebhook(subjectId) : null
   const rsvp = stored ?? deleted
   const row = await findEvent(rsvp?.eventId ?? subjectId)
-  const page = row && row.status !== 'draft' ? await readEvent(row.slug, null) : null
+  const page = row && isPublicEvent(row) ? await readEvent(row.slug, null) : null
   if (!page) return
   const { hourCycle } = await getSite(visitor)
   const event = { ...toPublicEvent(page), url: eventUrl(page) }

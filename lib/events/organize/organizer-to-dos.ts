@@ -7,6 +7,7 @@ import { readMailTopics } from '#lib/events/invitations/topics'
 import type { TopicTeaser } from '#lib/events/mail-parts/mail'
 import { readTopicsMessageOffer, topicsMessageLeadMs } from '#lib/events/messages/topics-message'
 import { reminderTime } from '#lib/events/rules-reminders'
+import { publishedEvents } from '#lib/events/rules-status'
 import { awaitsApprovalSql } from '#lib/events/store-guest-state-sql'
 
 /** An item on the organizers' to-do list. The last three kinds are about no event. */
@@ -36,26 +37,27 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
   return db().$queryRaw<ToDo[]>`
     ${prepared} WITH next AS (
-      SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "status", "startsAt", "seriesId", "inviteDays", "inviteHeld" FROM "Event"
-       WHERE "status" <> 'cancelled' AND "skippedFrom" IS NULL AND "startsAt" > now()
+      SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "startsAt", "seriesId", "inviteDays", "inviteHeld",
+        event_is_published(e) AS "isPublished" FROM "Event" e
+       WHERE NOT event_is_canceled(e) AND "skippedFrom" IS NULL AND "startsAt" > now()
        ORDER BY coalesce("seriesId", "id"), "startsAt")
     SELECT kind, id AS "eventId", title, count::int FROM (
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
-       WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > now() GROUP BY e."id"
+       WHERE ${awaitsApprovalSql('r')} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
-       WHERE e."status" = 'published' AND e."overAt" BETWEEN now() - interval '30 days' AND now()
+       WHERE event_is_published(e) AND e."overAt" BETWEEN now() - interval '30 days' AND now()
          AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
       UNION ALL SELECT 5, 'send-notes', e."id", e."title", e."startsAt", ${waitingForNotes}
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
        WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)
-         AND e."status" = 'published' AND n."status" = 'published' AND NOT ${notesAreQueued}
-      UNION ALL SELECT 6, 'publish', "id", "title", "startsAt", 1 FROM next WHERE "status" = 'draft'
+         AND event_is_published(e) AND n."status" = 'published' AND NOT ${notesAreQueued}
+      UNION ALL SELECT 6, 'publish', "id", "title", "startsAt", 1 FROM next WHERE NOT "isPublished"
       UNION ALL SELECT 6, 'announce', e."id", e."title", e."startsAt", 1 FROM next e
-       WHERE e."status" = 'published' AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
+       WHERE e."isPublished" AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
          AND (e."inviteHeld" OR coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL)
          AND EXISTS (SELECT 1 FROM "Subscription" WHERE "endedAt" IS NULL)
     ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
@@ -67,7 +69,7 @@ export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<
 
   const soon = { gt: new Date(), lte: new Date(Date.now() + topicsMessageLeadMs) }
   const events = await db().event.findMany({
-    where: { status: 'published', startsAt: soon },
+    where: { ...publishedEvents, startsAt: soon },
     orderBy: { startsAt: 'asc' },
     take: 12,
   })

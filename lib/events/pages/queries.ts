@@ -39,6 +39,7 @@ import {
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/rules-guest-state'
 import { shouldAskIfStillComing } from '#lib/events/rules-reminders'
 import type { Answer } from '#lib/events/rules-rsvp-questions'
+import { isPublicEvent } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
 import type { EventPageView, NameChoice } from '#lib/events/view'
@@ -78,7 +79,7 @@ export async function getEventIcsFile(
   token?: string,
 ): Promise<{ method: 'REQUEST' | 'PUBLISH'; text: string } | null> {
   const event = await findEventBySlug(slug)
-  if (!event || event.status === 'draft') return null
+  if (!event || !isPublicEvent(event)) return null
   const { name } = await getSite(actor)
   const rsvp = event.status === 'published' ? await findSeatedRsvp(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { mayEditEvents, maySeeEvent } from '#lib/events/policy'
 import { isId } from '#lib/ids'
 import { lruCache } from '#lib/lru'
 import { type Bytes, convertPictureToPngOrJpeg, type PictureCopy } from '#lib/site/pictures/queries'
@@ -40,7 +40,7 @@ export function getGeneratedCover(cover: CoverSpec): Bytes {
 /** An event's uploaded and generated cover; null if the actor may not see the event. */
 export async function getCovers(actor: Actor, eventId: string): Promise<EventWithCover | null> {
   const event = isId(eventId) ? await store.readCovers(eventId) : null
-  return event && (!event.isDraft || mayEditEvents(actor)) ? event : null
+  return event && maySeeEvent(actor, event) ? event : null
 }
 
 /**

@@ -1,5 +1,6 @@
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import type { EventStatus } from '#lib/events/rules-status'
 import type { CoverColumns } from '#lib/events/store'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
@@ -23,9 +24,9 @@ export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
 /** SQL for the accent color and seed of the generated cover of event `e`, as JSON. */
 export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
 
-export async function readCovers(id: string): Promise<(EventWithCover & { isDraft: boolean }) | null> {
-  const [row] = await db().$queryRaw<(EventWithCover & { isDraft: boolean })[]>`
-    SELECT e."title", e."status" = 'draft' AS "isDraft", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
+export async function readCovers(id: string): Promise<(EventWithCover & { status: EventStatus }) | null> {
+  const [row] = await db().$queryRaw<(EventWithCover & { status: EventStatus })[]>`
+    SELECT e."title", e."status", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
       FROM "Event" e WHERE e."id" = ${id}::uuid`
   return row ?? null
 }

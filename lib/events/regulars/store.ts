@@ -1,5 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { publishedEvents } from '#lib/events/rules-status'
 
 /** Makes a person a regular of a series. Returns false if they already were one. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string, now: Date): Promise<boolean> {
@@ -24,12 +25,12 @@ export async function isRegular(tx: Tx, seriesId: string, personId: string): Pro
 
 /** Whether a series exists and has a published event. Members can see only such series. */
 export async function isSeriesPublic(tx: Tx, seriesId: string): Promise<boolean> {
-  return (await tx.event.count({ where: { seriesId, status: 'published' } })) > 0
+  return (await tx.event.count({ where: { seriesId, ...publishedEvents } })) > 0
 }
 
 /** The ids of a series' published events that have not started, soonest first. */
 export async function listUpcomingEventIds(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
-  const where = { seriesId, status: 'published' as const, startsAt: { gt: now } }
+  const where = { seriesId, ...publishedEvents, startsAt: { gt: now } }
   return (await tx.event.findMany({ where, select: { id: true }, orderBy: { startsAt: 'asc' } })).map(({ id }) => id)
 }
 
@@ -61,6 +62,6 @@ export async function listSeriesForMember(personId: string): Promise<Listed[]> {
       FROM "Series" s LEFT JOIN "SeriesRegular" g ON g."seriesId" = s."id" AND g."personId" = ${personId}::uuid
      WHERE g."personId" IS NOT NULL OR EXISTS (
        SELECT 1 FROM "Event" e
-        WHERE e."seriesId" = s."id" AND e."status" = 'published' AND e."overAt" > clock_timestamp())
+        WHERE e."seriesId" = s."id" AND event_is_published_and_upcoming(e, clock_timestamp()))
      ORDER BY ${alphabeticalSql('s."title"')}, s."id" LIMIT 100`
 }

@@ -35,7 +35,7 @@ function cancelObsoleteInvites(tx: Tx): Promise<Invite[]> {
      WHERE p."id" = i."personId" AND i."eventSequence" IS NOT NULL
        -- An event that took place stays in the calendar.
        AND (i."startsAt" > now() OR (i."startsAt" > now() - interval '1 hour' AND NOT EXISTS (
-         SELECT 1 FROM "Event" e WHERE e."id" = i."eventId" AND e."status" = 'published')))
+         SELECT 1 FROM "Event" e WHERE e."id" = i."eventId" AND event_is_published(e))))
        AND (i."eventId", i."personId") NOT IN (SELECT "eventId", "personId" FROM ${unseatedOrganizersSql} g)
     RETURNING i."eventId", i."sequence", p."email" AS "to"`
 }
@@ -53,7 +53,7 @@ function saveNewAndChangedInvites(tx: Tx): Promise<Invite[]> {
      WHERE i."eventSequence" IS DISTINCT FROM e."sequence"
        AND (i."eventId" IS NOT NULL OR e."startsAt" < now() + ${sqlInterval(reminderTimes.week.from)} OR NOT EXISTS (
          SELECT 1 FROM "Event" b
-          WHERE b."seriesId" = e."seriesId" AND b."status" = 'published' AND b."overAt" > now() AND b."startsAt" < e."startsAt"))
+          WHERE b."seriesId" = e."seriesId" AND event_is_published_and_upcoming(b, now()) AND b."startsAt" < e."startsAt"))
     ON CONFLICT ("personId", "eventId") DO UPDATE SET "sequence" = saved."sequence" + 1, "eventSequence" = excluded."eventSequence",
       "title" = excluded."title", "startsAt" = excluded."startsAt", "endsAt" = excluded."endsAt"
     RETURNING "eventId", "sequence", (SELECT "email" FROM "Person" WHERE "id" = saved."personId") AS "to"`

@@ -29,7 +29,7 @@ export async function hasFewerReminders(eventId: string): Promise<boolean> {
 }
 
 /** In SQL: whether this reminder is due for the event `e`, and not switched off. */
-export const isReminderDueSql = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" = 'published'
+export const isReminderDueSql = (reminder: Reminder): Prisma.Sql => Prisma.sql`event_is_published(e)
   AND e."startsAt" <= clock_timestamp() + ${sqlInterval(reminderTimes[reminder].from)}
   AND e."startsAt" > clock_timestamp() + ${sqlInterval(reminderTimes[reminder].until)}
   AND NOT ${reminder} = ANY(e."mutedReminders")

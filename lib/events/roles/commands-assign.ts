@@ -5,6 +5,7 @@ import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import type { LockedSeats } from '#lib/events/seats-and-waitlist/commands'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -20,8 +21,6 @@ import * as store from './store.ts'
  * fails if another organizer has declined the volunteer meanwhile, and vice versa.
  */
 type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
-
-const isUpcoming = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
 /**
  * Gives someone a role at an event, even if the role already has enough people. It is also how an organizer accepts a
@@ -78,7 +77,7 @@ export async function assignRoleAndNotify(
   const eventId = seats.event.id
   if (!(await store.addAcceptedRoleHolder(tx, { eventId, personId, role }))) return
   // No email is sent for a draft event: the person gets it when the event is published.
-  if (!isOwnEmail(actor, email) && isUpcoming(seats))
+  if (!isOwnEmail(actor, email) && isPublishedAndUpcoming(seats.event, seats.now))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
@@ -95,7 +94,7 @@ export async function revokeRoleAndNotify(
   const eventId = seats.event.id
   await store.preventRoleRestore(tx, { eventId, personId, role })
   if (!(await store.removeRoleHolder(tx, { eventId, personId, role }))) return false
-  if (!isOwnEmail(actor, email) && isUpcoming(seats))
+  if (!isOwnEmail(actor, email) && isPublishedAndUpcoming(seats.event, seats.now))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAuditEntry(tx, actor, { act: 'event-role-removed', subject: 'event', subjectId: eventId, detail })

@@ -1,8 +1,9 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { eventCard, eventMailSubjectOf, isOver, readEventButton } from '#lib/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, readEventButton } from '#lib/events/mail-parts/mail'
 import { findPersonalMeetingPath } from '#lib/events/meeting-links/meeting-links'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
@@ -21,7 +22,7 @@ type Change = MailPayloads['event-roles-changed']
 /** A summary of an event's current roles, for the organizers' email. Null once it is over or canceled. */
 async function readEventRolesSummary(eventId: string) {
   const event = await findEvent(eventId)
-  if (event?.status !== 'published' || isOver(event)) return null
+  if (!event || !isPublishedAndUpcoming(event, new Date())) return null
   const { holders, taken } = await store.readRoleHoldersAndCounts(db(), eventId)
   const needed = openRolesPhrase(unfilledRoleCountsOf(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
@@ -73,7 +74,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
   {
     'event-role-assigned': async ({ eventId, role }, to) => {
       const found = await store.findRoleAssignmentByEmail(eventId, role, to)
-      if (found?.event.status !== 'published' || isOver(found.event)) return null
+      if (!found || !isPublishedAndUpcoming(found.event, new Date())) return null
       const { event, personId, hasRsvp } = found
       const joinPath = await findPersonalMeetingPath(event.id, personId)
       const site = await getSite(visitor)
@@ -104,7 +105,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-role-removed': async ({ eventId, role }, to) => {
       const event = await findEvent(eventId)
-      if (event?.status !== 'published' || isOver(event)) return null
+      if (!event || !isPublishedAndUpcoming(event, new Date())) return null
       if (await store.findRoleAssignmentByEmail(eventId, role, to)) return null
       const site = await getSite(visitor)
       const { subject, text } = roleMailTexts()[role].removed

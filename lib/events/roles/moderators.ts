@@ -6,6 +6,7 @@ import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts/mail'
 import { mayEditEvents } from '#lib/events/policy'
 import { meetingUrlOf, noSuchEvent } from '#lib/events/rules'
+import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { addModerator, findEvent, removeModerator } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -119,7 +120,7 @@ const becauseModerator = () => t('You got this email because an organizer asked 
 /** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
 function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
-  if (event.status === 'draft') return [{ text: t('It isn’t published yet. We’ll email you once it is.') }]
+  if (!isPublicEvent(event)) return [{ text: t('It isn’t published yet. We’ll email you once it is.') }]
   if (isOver(event))
     return [
       { text: t('This event is over. You can still edit its notes, and an organizer publishes them.') },
@@ -200,7 +201,7 @@ type ModeratedEvent = { id: string; slug: string; title: string; startsAt: Date;
 /** The published events that a person moderates and that are not over, soonest first. */
 async function listModeratedEvents(personId: string): Promise<ModeratedEvent[]> {
   return db().event.findMany({
-    where: { moderators: { some: { personId } }, status: 'published', overAt: { gt: new Date() } },
+    where: { moderators: { some: { personId } }, ...publishedAndUpcomingEvents(new Date()) },
     select: { id: true, slug: true, title: true, startsAt: true, timeZone: true },
     orderBy: [{ startsAt: 'asc' }, { id: 'asc' }],
     take: 100,

@@ -1,3 +1,4 @@
+import { type EventState, isPublishedAndUpcoming } from '#lib/events/rules-status'
 import { fail } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -16,15 +17,13 @@ export const wantedFields = {
 /** How many people an event or series needs for each role. */
 export type WantedRoles = Record<(typeof wantedFields)[EventRole], number>
 
-type EventState = { status: string; overAt: Date }
-
 /** How many more people an event needs for each role; none once it is over or canceled. */
 export function unfilledRoleCountsOf(
   event: WantedRoles & EventState,
   taken: Readonly<Record<EventRole, number>>,
   now: Date,
 ): Record<EventRole, number> {
-  const isOpen = event.status === 'published' && event.overAt > now
+  const isOpen = isPublishedAndUpcoming(event, now)
   const open = (role: EventRole) => (isOpen ? Math.max(0, event[wantedFields[role]] - taken[role]) : 0)
   return {
     moderator: open('moderator'),

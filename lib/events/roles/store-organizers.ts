@@ -8,7 +8,7 @@ export const eventOrganizersSql = Prisma.sql`(
   SELECT DISTINCT e."id" AS "eventId", p."id" AS "personId", p."email"
     FROM "Event" e JOIN "Owner" o ON o."eventId" = e."id" OR o."seriesId" = e."seriesId"
     JOIN "Person" p ON p."id" = o."personId" AND p."role" = 'organizer' AND p."removedAt" IS NULL
-   WHERE e."status" = 'published' AND e."overAt" > now())`
+   WHERE event_is_published_and_upcoming(e, now()))`
 
 /** SQL for those of `eventOrganizersSql` who have no seat. With a seat, they get the guests' emails instead. */
 export const unseatedOrganizersSql = Prisma.sql`(

@@ -2,6 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { type EventStatus, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/store-guest-names'
 import { type EventRole, eventRoles, filterRestorableRoles, type WantedRoles } from './rules.ts'
 
@@ -184,7 +185,7 @@ export type EventWithWantedRoles = WantedRoles & {
   id: string
   slug: string
   title: string
-  status: string
+  status: EventStatus
   startsAt: Date
   overAt: Date
   timeZone: string
@@ -196,8 +197,7 @@ export async function listEventsWithWantedRoles(limit: number): Promise<EventWit
   const any = { gt: 0 }
   const rows = await db().event.findMany({
     where: {
-      status: 'published',
-      overAt: { gt: new Date() },
+      ...publishedAndUpcomingEvents(new Date()),
       OR: [{ wantedModerators: any }, { wantedNoteTakers: any }, { wantedHosts: any }, { wantedSpeakers: any }],
     },
     select: {

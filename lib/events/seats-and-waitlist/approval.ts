@@ -75,7 +75,7 @@ export type PendingApprovals = { id: string; title: string; count: number }
 export async function listPendingApprovals(): Promise<PendingApprovals[]> {
   return db().$queryRaw<PendingApprovals[]>`
     SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE ${awaitsApprovalSql('r')} AND e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE ${awaitsApprovalSql('r')} AND event_is_published_and_upcoming(e, clock_timestamp())
      GROUP BY e."id" ORDER BY e."startsAt", e."id"`
 }
 

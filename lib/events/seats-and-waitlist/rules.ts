@@ -1,5 +1,6 @@
 import { formatTimeInput } from '#lib/date-format'
 import { checkEventAcceptsRsvps } from '#lib/events/rules'
+import type { EventStatus } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 
 export type SeatStatus = 'going' | 'waitlisted'
@@ -22,7 +23,7 @@ export type WaitingParty = {
 
 /** An event's capacity, taken seats and waitlist: everything needed to decide who gets a seat. */
 export type SeatPlan = {
-  status: 'draft' | 'published' | 'cancelled'
+  status: EventStatus
   startsAt: Date
   overAt: Date
   /** `taken` includes seats that are offered to someone. The capacity is null if seats are unlimited. */

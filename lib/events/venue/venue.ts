@@ -140,7 +140,7 @@ async function readMeetingLinkAndDoorCode(eventId: string, personId: string | nu
       LATERAL (SELECT ${personId}::uuid IS NULL OR EXISTS (
         SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS host) who,
       LATERAL (SELECT e."mode" <> 'in-person' AND (host OR NOT e."separateSeats" OR r."mode" = 'online') AS online) how
-     WHERE e."id" = ${eventId}::uuid AND e."status" = 'published' AND e."overAt" + make_interval(secs => ${staysOpenMs / 1_000}) > clock_timestamp()
+     WHERE e."id" = ${eventId}::uuid AND event_is_published(e) AND e."overAt" + make_interval(secs => ${staysOpenMs / 1_000}) > clock_timestamp()
        AND (host OR r."id" IS NOT NULL)`
   return row
 }

@@ -16,7 +16,7 @@ export function listPublicEventSummaries(tx: Tx): Promise<EventItem[]> {
   const query = Prisma.sql`
     SELECT ${eventColumns}, e."uid", e."sequence", e."updatedAt",
            EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"
-      FROM "Event" e WHERE e."status" <> 'draft' ORDER BY e."startsAt" DESC, e."id"`
+      FROM "Event" e WHERE event_is_public(e) ORDER BY e."startsAt" DESC, e."id"`
   return queryAllRows(tx, query)
 }
 
@@ -28,8 +28,8 @@ export function listEvents(tx: Tx, shown: Visibility, came: Prisma.Sql): AsyncGe
   const notes = Prisma.sql`LEFT JOIN "Notes" n ON n."eventId" = e."id"`
   const which =
     shown === 'published'
-      ? Prisma.sql`${notes} AND n."status" = 'published' WHERE e."status" <> 'draft'`
-      : Prisma.sql`${notes} WHERE e."status" = 'draft' OR n."status" = 'draft'`
+      ? Prisma.sql`${notes} AND n."status" = 'published' WHERE event_is_public(e)`
+      : Prisma.sql`${notes} WHERE NOT event_is_public(e) OR n."status" = 'draft'`
   const query = Prisma.sql`
     SELECT ${eventColumns}, e."cancelReason", e."links", e."with", e."coverId", e."coverAlt", ${came} AS "came",
            json_build_object('markdown', e."summary", 'tree', e."summaryTree") AS "summary",

@@ -1,5 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { checkEventAcceptsRsvps, checkRsvpDeadline, noSuchEvent } from '#lib/events/rules'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { decideSeatStatus, freeSeats, seatPoolOf } from '#lib/events/seats-and-waitlist/rules'
 import { lockSeats, readSeats } from '#lib/events/seats-and-waitlist/store'
 import type { ImportOptions } from '#lib/import/schema'
@@ -51,7 +52,7 @@ async function resolveImportTarget(tx: Tx, options: ImportOptions): Promise<Resu
     return fail(
       'conflict',
       'event-not-published',
-      event.status === 'draft'
+      !isPublicEvent(event)
         ? t('Publish this event before you import guests.')
         : t('Restore this event before you import guests.'),
     )

@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { isPublicEvent, publishedEvents } from '#lib/events/rules-status'
 import { lruCache } from '#lib/lru'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -43,7 +44,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
 
 async function maySetActionDone(tx: Tx, actor: Actor, meeting: EventWithNotes): Promise<boolean> {
   if (mayEditNotes(actor, meeting)) return true
-  if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || meeting.event.status === 'draft') return false
+  if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || !isPublicEvent(meeting.event)) return false
   return moderatesLaterEvent(tx, actor.id, new Date(meeting.event.startsAt))
 }
 
@@ -91,7 +92,7 @@ async function readRecentNotes(
   return tx.$queryRaw`
     SELECT e."id", e."slug", e."title", e."date", n."markdown", CASE WHEN n."markdown" ~ '<!--|]: ' THEN n."tree" END AS "tree"
     FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
-    WHERE e."status" = 'published' AND e."startsAt" < ${before} AND e."startsAt" > ${before}::timestamptz - interval '1 year'
+    WHERE event_is_published(e) AND e."startsAt" < ${before} AND e."startsAt" > ${before}::timestamptz - interval '1 year'
       AND (${withDrafts} OR n."status" = 'published') AND (n."markdown" LIKE '%[ ]%' OR n."markdown" ~* ${actionWordsSqlPattern})
     ORDER BY e."startsAt" DESC, e."id" LIMIT ${maxNotes}`
 }
@@ -101,6 +102,6 @@ async function readRecentNotes(
  * items, because their event's board shows them.
  */
 async function moderatesLaterEvent(tx: Tx, personId: string, after: Date): Promise<boolean> {
-  const event = { status: 'published', startsAt: { gt: after } } as const
+  const event = { ...publishedEvents, startsAt: { gt: after } }
   return (await tx.eventModerator.count({ where: { personId, event } })) > 0
 }

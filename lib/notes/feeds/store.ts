@@ -1,5 +1,6 @@
 import type { Root } from 'hast'
 import { db } from '#lib/db/client'
+import { publicEvents } from '#lib/events/rules-status'
 
 /** Published notes for feeds, latest first. Leaves out the notes of unpublished events. */
 export async function listLatestNotes(limit: number): Promise<
@@ -12,7 +13,7 @@ export async function listLatestNotes(limit: number): Promise<
   }[]
 > {
   const rows = await db().notes.findMany({
-    where: { status: 'published', event: { status: { not: 'draft' } } },
+    where: { status: 'published', event: publicEvents },
     select: {
       eventId: true,
       tree: true,
@@ -28,7 +29,7 @@ export async function listLatestNotes(limit: number): Promise<
 
 export async function listNotesForSitemap(): Promise<{ slug: string; updatedAt: Date }[]> {
   const rows = await db().notes.findMany({
-    where: { status: 'published', event: { status: { not: 'draft' } } },
+    where: { status: 'published', event: publicEvents },
     select: { updatedAt: true, event: { select: { slug: true } } },
     orderBy: { eventId: 'asc' },
     take: 20_000,

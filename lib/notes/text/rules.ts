@@ -1,4 +1,5 @@
 import { formatMonthAndDay } from '#lib/date-format'
+import type { EventStatus } from '#lib/events/rules-status'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
@@ -222,7 +223,7 @@ export function buildNotesDraftMarkdown(
  * replaced by the draft that is generated when the board closes.
  */
 export function checkMayStartNotes(
-  meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
+  meeting: { startsAt: Date; status: EventStatus; board: 'before' | 'running' | 'closed' | null },
   now: Date,
 ): Result<null> {
   if (meeting.status === 'cancelled')

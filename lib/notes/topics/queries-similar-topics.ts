@@ -1,5 +1,6 @@
-import { type Actor, isOrganizer } from '#lib/auth/actor'
+import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
+import { maySeeEvent } from '#lib/events/policy'
 import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar-titles'
 import { fail, ok, type Result } from '#lib/result'
@@ -17,9 +18,8 @@ const maxSuggested = 8
  * library. Hidden and unpublished ones are left out.
  */
 export async function getSimilarTopics(actor: Actor, boardId: string, typed: string): Promise<Result<SimilarTopics>> {
-  const status = await store.readBoardEventStatus(db(), boardId)
-  if (status === null || (status === 'draft' && !isOrganizer(actor)))
-    return fail('not-found', 'no-such-board', t('We can’t find that board.'))
+  const event = await store.readBoardEventStatus(db(), boardId)
+  if (!event || !maySeeEvent(actor, event)) return fail('not-found', 'no-such-board', t('We can’t find that board.'))
   const words = similarityKeywordsOf(typed)
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarBoardTopics(db(), boardId, words, maxShown)

@@ -1,6 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { publicEvents } from '#lib/events/rules-status'
 import { subjectMatchCriteria } from './rules-same-subject-match.ts'
 import type { TopicItem } from './view.ts'
 
@@ -84,7 +85,7 @@ export type NotesRow = Prisma.NotesGetPayload<{ select: typeof notesColumns }>
 /** Published notes with their topics, latest event first. */
 export async function listPublicNotes(tx: Tx, range: Range): Promise<NotesRow[]> {
   return tx.notes.findMany({
-    where: { status: 'published', event: { status: { not: 'draft' } } },
+    where: { status: 'published', event: publicEvents },
     select: notesColumns,
     orderBy: [{ event: { startsAt: 'desc' } }, { eventId: 'asc' }],
     ...range,
@@ -99,7 +100,7 @@ export async function readPublicNotes(
   const row = await tx.notes.findFirst({
     where: {
       status: 'published',
-      event: { status: { not: 'draft' }, OR: [{ slug }, { formerSlugs: { some: { slug } } }] },
+      event: { ...publicEvents, OR: [{ slug }, { formerSlugs: { some: { slug } } }] },
     },
     select: { ...notesColumns, markdown: true, tree: true },
   })

@@ -1,14 +1,11 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import type { EventStatus } from '#lib/events/rules-status'
 import type { DiscussedTitle } from '#lib/search/rules-title-similarity'
 import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
-export async function readBoardEventStatus(
-  tx: Tx,
-  boardId: string,
-): Promise<'draft' | 'published' | 'cancelled' | null> {
-  const event = await tx.event.findUnique({ where: { id: boardId }, select: { status: true } })
-  return event?.status ?? null
+export async function readBoardEventStatus(tx: Tx, boardId: string): Promise<{ status: EventStatus } | null> {
+  return tx.event.findUnique({ where: { id: boardId }, select: { status: true } })
 }
 
 const title = Prisma.raw('title')
@@ -46,7 +43,7 @@ const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
     SELECT "boardId", title FROM "Topic" WHERE status = 'discussed' AND NOT hidden AND ${only}
   ) t
   JOIN "Notes" n ON n."eventId" = t."eventId" AND n.status = 'published'
-  JOIN "Event" e ON e.id = t."eventId" AND e.status <> 'draft'
+  JOIN "Event" e ON e.id = t."eventId" AND event_is_public(e)
   WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h.hidden OR h."takenBack")))`
 
 /**

@@ -1,5 +1,5 @@
 import { db, type Tx } from '#lib/db/client'
-import type { Offer, OfferMessage as OfferMessageRow } from '#lib/db/generated/client'
+import type { Event, Offer, OfferMessage as OfferMessageRow } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { offerStateOf, storedStates } from './rules-states.ts'
 import type { ListedOffer, OfferMessage, OfferState, OfferView } from './view.ts'
@@ -120,7 +120,7 @@ export async function readOffer(id: string): Promise<OfferView | null> {
   }
 }
 
-type PlannedEvent = { id: string; title: string; startsAt: Date; timeZone: string; status: string }
+type PlannedEvent = Pick<Event, 'id' | 'title' | 'startsAt' | 'timeZone' | 'status'>
 const toEvent = ({ status, ...event }: PlannedEvent) => ({ ...event, canceled: status === 'cancelled' })
 
 /** The offer's first email, if any. It is stored in the offer's own row, where earlier releases expect it. */

@@ -126,7 +126,7 @@ export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBo
 async function readNextEventAcceptingTopics(tx: Tx): Promise<NextBoard | null> {
   const [next] = await tx.$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND (b."id" IS NULL OR (b."proposing" AND b."phase" IN ('collecting', 'voting')))
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return next ?? null

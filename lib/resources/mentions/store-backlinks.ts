@@ -23,9 +23,9 @@ export async function listBacklinks(
     WITH bound AS MATERIALIZED (
       SELECT "source", "key" FROM "LinkBinding" WHERE "targetId" = ${to.id}::uuid AND "key" NOT LIKE '/events/%'
     ), described AS MATERIALIZED (
-      SELECT "id", "title", "slug", "date" FROM "Event"
+      SELECT "id", "title", "slug", "date" FROM "Event" e
        WHERE "id" = ANY (ARRAY(SELECT split_part("source", ':', 2)::uuid FROM bound WHERE "source" LIKE 'event:%'))
-         AND "status" <> 'draft' AND "id" <> ${to.id}::uuid
+         AND event_is_public(e) AND "id" <> ${to.id}::uuid
     )
     SELECT coalesce(t."id", e."id", p."id") AS "id",
            CASE WHEN p."id" IS NOT NULL THEN 'page' WHEN t."id" IS NOT NULL THEN 'topic' ELSE 'notes' END AS "kind",
@@ -51,7 +51,7 @@ export async function listBrokenLinks(tx: Tx, limit: number): Promise<BrokenLink
        WHERE m."resourceId" IS NULL AND m."entryId" IS NULL AND (m."url" IS NULL) = true
       UNION ALL
       SELECT l."name", l."key", 'event', e."id"::text, e."title", e."date" FROM "Event" e, tree_links(e."summaryTree") l
-       WHERE e."status" <> 'draft' AND l."name" IS NOT NULL
+       WHERE event_is_public(e) AND l."name" IS NOT NULL
       UNION ALL
       SELECT l."name", l."key", 'site', s."key", s."key", NULL FROM "SiteText" s, tree_links(s."tree") l WHERE l."name" IS NOT NULL
     )

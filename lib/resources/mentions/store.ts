@@ -122,7 +122,7 @@ export async function searchLinkTargetsByTitle(
            EXISTS (SELECT FROM link_target(name_key(best."title")) t WHERE t."id" = best."id")
            AND NOT EXISTS (SELECT FROM "LinkBinding" b WHERE b."key" = name_key(best."title") AND b."targetId" <> best."id")
            AND ("kind" IN ('page', 'resource')
-             OR NOT EXISTS (SELECT FROM "Event" e WHERE name_key(e."title") = name_key(best."title") AND e."id" <> best."id" AND e."status" <> 'draft')) AS "byTitle"
+             OR NOT EXISTS (SELECT FROM "Event" e WHERE name_key(e."title") = name_key(best."title") AND e."id" <> best."id" AND event_is_public(e))) AS "byTitle"
       FROM (
         SELECT * FROM (
           SELECT 0 AS "rank", 'page' AS "kind", "id", "title", "slug", NULL AS "topic", "day"
@@ -131,7 +131,7 @@ export async function searchLinkTargetsByTitle(
           SELECT 1, 'resource', "id", "title", "slug", NULL, "lastMentionDay" FROM "Resource" x WHERE ${has}
           UNION ALL
           SELECT 2, CASE WHEN notes_day("id") IS NULL THEN 'event' ELSE 'notes' END, "id", "title", "slug", NULL, "date"
-            FROM "Event" x WHERE "status" <> 'draft' AND ${has}
+            FROM "Event" x WHERE event_is_public(x) AND ${has}
           UNION ALL
           SELECT 2, 'topic', x."id", x."title", e."slug", x."slug", x."day"
             FROM "NotesTopic" x JOIN "Event" e ON e."id" = x."eventId" WHERE x."day" IS NOT NULL AND ${has}

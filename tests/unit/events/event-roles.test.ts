@@ -46,11 +46,17 @@ it('follows the roles of a series, unless they were changed on the event', () =>
 
 it('needs no one beyond the number wanted, nor for an event that is over or canceled', () => {
   const now = new Date('2027-01-14T18:00:00Z')
-  const event = { ...noneWanted, wantedHosts: 3, wantedSpeakers: 1, status: 'published', overAt: new Date(+now + 1) }
+  const event = {
+    ...noneWanted,
+    wantedHosts: 3,
+    wantedSpeakers: 1,
+    status: 'published',
+    overAt: new Date(+now + 1),
+  } as const
   const taken = { moderator: 1, 'note-taker': 0, host: 1, speaker: 2 }
   expect(unfilledRoleCountsOf(event, taken, now)).toEqual({ moderator: 0, 'note-taker': 0, host: 2, speaker: 0 })
   expect(openRolesPhrase(unfilledRoleCountsOf(event, taken, now))).toBe('2 hosts')
-  for (const change of [{ status: 'cancelled' }, { status: 'draft' }, { overAt: now }])
+  for (const change of [{ status: 'cancelled' }, { status: 'draft' }, { overAt: now }] as const)
     expect(openRolesPhrase(unfilledRoleCountsOf({ ...event, ...change }, taken, now))).toBe('')
 })
 

@@ -5,7 +5,7 @@ import { isMeetingTime, nextMeetingChangeAt } from '#lib/events/rules-meeting-ti
 
 const at = (time: string) => new Date(`2027-01-14T${time}Z`)
 const meeting = { startsAt: at('18:00').toISOString(), endsAt: at('19:00').toISOString(), hasTime: true }
-const event = { ...meeting, status: 'published', overAt: meeting.endsAt }
+const event = { ...meeting, status: 'published', overAt: meeting.endsAt } as const
 const voting = { stage: 'running', phase: 'voting' } as const
 
 it.each([

@@ -24,7 +24,7 @@ describe('starting notes by hand', () => {
 })
 
 describe('access to notes', () => {
-  const event = { status: 'published', moderatorIds: ['mo'] }
+  const event = { status: 'published', moderatorIds: ['mo'] } as const
 
   it('is public once they are published, unless the event is a draft', () => {
     expect(mayReadNotes({ kind: 'visitor' }, { status: 'published', event })).toBe(true)

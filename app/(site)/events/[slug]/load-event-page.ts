@@ -10,6 +10,7 @@ import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellati
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { isActiveRsvp } from '#lib/events/rules-guest-state'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
+import { isPublicEvent } from '#lib/events/rules-status'
 import type { EventAccess } from '#lib/events/venue/api'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue/venue'
 import { type EventPageView, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
@@ -97,7 +98,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
 }
 
 async function loadDraftPreview(actor: Actor, event: EventPageView): Promise<ManagedEvent | null> {
-  if (event.status !== 'draft') return null
+  if (isPublicEvent(event)) return null
 
   const draft = await getEventWithGuestCounts(actor, event.id)
   return draft.ok ? draft.value : null

@@ -15,6 +15,7 @@ import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-p
 import { Badge } from '#components/ui/badge.tsx'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { eventDescriptionExcerptOf } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
@@ -102,7 +103,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
     description: eventDescriptionExcerptOf(event, 160),
     alternates: { canonical: paths.event(event.slug) },
   }
-  if (event.status === 'draft') return { ...metadata, robots: { index: false } }
+  if (!isPublicEvent(event)) return { ...metadata, robots: { index: false } }
 
   const site = await currentSite()
   const alt = event.cover

@@ -21,6 +21,7 @@ import { guestDisplayName } from '#lib/events/guests/view'
 import { getInviteeGroups } from '#lib/events/invitations/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
+import type { EventStatus } from '#lib/events/rules-status'
 import { paths } from '#lib/paths'
 import { typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
@@ -159,7 +160,7 @@ export default async function GuestsPage({
   )
 }
 
-function emptyGuestListText(status: string, past: boolean): string {
+function emptyGuestListText(status: EventStatus, past: boolean): string {
   if (past || status === 'cancelled') return t('No one RSVP’d.')
   return status === 'draft' ? t('Publish the event, and people can RSVP.') : t('No RSVPs yet. Share the event’s page.')
 }

@@ -1,0 +1,18 @@
+-- The filters of lib/events/rules-status.ts, for raw SQL and triggers. The planner replaces each call with its body, so indexes
+-- apply. It can't if a function gets STRICT or SET, or reads `at` twice. Call them in the query that reads the event's row: a
+-- subquery would be handed the whole row.
+CREATE FUNCTION event_is_public(event "Event") RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT event."status" <> 'draft'
+$$;
+
+CREATE FUNCTION event_is_published(event "Event") RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT event."status" = 'published'
+$$;
+
+CREATE FUNCTION event_is_canceled(event "Event") RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT event."status" = 'cancelled'
+$$;
+
+CREATE FUNCTION event_is_published_and_upcoming(event "Event", at timestamptz) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT event."status" = 'published' AND event."overAt" > at
+$$;
