@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { strFromU8, unzipSync } from 'fflate'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { paths } from '#lib/paths'
 import { cell, type Role, roles } from '#tests/support/roles/roles'
+import { anUpcomingDraft, aPastDraft, type SecretDraft, searchWord } from '#tests/support/roles/secret-drafts'
 import { type Answer, answersFrom, readable, telling } from '#tests/support/roles/telling'
 import {
   insert,
@@ -17,13 +19,15 @@ import {
 import { siteUrl } from '#tests/support/shared-site'
 import { readFrames } from '#tests/support/sse'
 
-// What only some people may see: how to join an event online and its door code, the email addresses of its guests, and what
-// its board hides. Every page, and everything that API, feeds, calendars and search answer, is read once as each role, and
+// What only some people may see: how to join an event online and its door code, the email addresses of its guests, what its
+// board hides, and drafts. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and
 // searched for all of them.
 
 const room = 'secret-room-4711'
 const code = 'QX-7788-ZT'
 const passcode = 'mocha-2390-latte'
+
+const hours = (count: number) => new Date(Date.now() + count * 3_600_000)
 
 /** Everyone who does not run the board. */
 const others: Role[] = ['visitor', 'guest', 'attendee', 'member', 'elsewhere']
@@ -257,7 +261,6 @@ test('gives its author to moderators alone until voting ends', async () => {
 })
 
 test('shows the notes and people of a private meeting that is over only to those who took part, closed or not', async () => {
-  const hours = (count: number) => new Date(Date.now() + count * 3_600_000)
   for (const closes of [true, false]) {
     const privately = { chathamHouse: true, notesHidden: true }
     const event = await meeting(site, { ...privately, startsAt: hours(-0.5), endsAt: hours(0.5) })
@@ -287,4 +290,74 @@ test('shows the notes and people of a private meeting that is over only to those
     for (const cookie of [world.cookies.visitor, world.cookies.member, late]) expect(await toldTo(cookie)).toEqual([])
     expect(await toldTo(author)).toEqual(expect.arrayContaining([paths.board(event.slug), api, 'stream']))
   }
+})
+
+describe('a draft, with its board and its published notes', () => {
+  let drafts: SecretDraft[]
+  let addresses: Set<string>
+
+  /** Each secret word that these answers tell, with the address. */
+  const toldWords = (sent: readonly Answer[]) =>
+    drafts.flatMap(({ words }) =>
+      [...words.values()].flatMap((word) => telling(sent, word).map((address) => `${word} at ${address}`)),
+    )
+
+  beforeAll(async () => {
+    drafts = [await anUpcomingDraft(site, world), await aPastDraft(site, world)]
+    // The pages of the event after them would show their topics, takeaways and action items.
+    const next = await meeting(site, { startsAt: hours(2), endsAt: hours(3) })
+    await insert(site, 'EventModerator', { eventId: next.id, personId: world.moderatorId })
+    await settled(site)
+
+    const worlds = [{ event: next }, ...drafts.map((draft) => ({ event: draft, noted: draft, draft }))]
+    const queries = [searchWord, `kind:topic+${searchWord}`, `after:${new Date().getFullYear() - 1}`]
+    addresses = new Set([
+      ...worlds.flatMap((change) => Object.keys(readable({ ...world, ...change }))),
+      ...queries.flatMap((query) => [`/search?q=${query}`, `/api/search?q=${query}`]),
+      ...[next, ...drafts].map(({ id }) => `/api/boards/${id}/similar?q=${searchWord}`),
+      '/api/events?limit=1000',
+    ])
+    // The local mailbox has the emails to organizers.
+    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
+  })
+
+  afterAll(() => site.client.query('DELETE FROM "Event" WHERE title LIKE $1', [`${searchWord} %`]))
+
+  test.each(roles.filter((role) => role !== 'organizer'))('is in no page, feed or API answer for: %s', async (role) => {
+    await site.client.query('DELETE FROM "RateLimit"')
+
+    // A person's own data names the events that they were asked to moderate.
+    const ownData = drafts.flatMap(({ words }) =>
+      ['slug', 'title'].map((field) => `${words.get(field)} at /api/own-data`),
+    )
+
+    const told = toldWords(await answersFrom(site, world, role, addresses))
+    expect(told.sort()).toEqual(role === 'moderator' ? ownData.sort() : [])
+  })
+
+  test('is only in the private part of an export', async () => {
+    const answer = await fetch(`${site.base}/api/organize/export`, { headers: { cookie: world.cookies.organizer } })
+    const files = Object.entries(unzipSync(new Uint8Array(await answer.arrayBuffer())))
+    const partOf = (folder: string): Answer[] =>
+      files
+        .filter(([path]) => path.startsWith(folder))
+        .map(([path, bytes]) => ({ address: folder, outcome: '200', text: `${path} ${strFromU8(bytes)}` }))
+
+    expect(partOf('public/').length).toBeGreaterThan(10)
+    expect(toldWords(partOf('public/'))).toEqual([])
+    for (const { words } of drafts)
+      for (const field of ['title', 'summary', 'topic', 'note'])
+        expect(telling(partOf('private/'), words.get(field) ?? field), field).not.toEqual([])
+  })
+
+  test('is shown to organizers at the same addresses', async () => {
+    const sent = await answersFrom(site, world, 'organizer', addresses)
+
+    for (const { id, slug, words } of drafts) {
+      const places = (field: string) => telling(sent, words.get(field) ?? field)
+      expect(places('title')).toEqual(expect.arrayContaining([paths.event(slug), `/api/search?q=${searchWord}`]))
+      expect(places('note')).toContain(`/api/boards/${id}`)
+      if (words.has('notes')) expect(places('notes')).toContain(paths.notes(slug))
+    }
+  })
 })
