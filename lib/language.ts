@@ -1,6 +1,8 @@
 import { singleton } from './singleton.ts'
 
 // A site has one language. Views read it from here, so that it is no parameter of every function that formats something.
+// It is the only global state that a view may read. Servers load it at their start and on a notification, and workers before
+// each job.
 
 type LanguageSettings = {
   name: string

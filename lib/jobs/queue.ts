@@ -8,6 +8,7 @@ export type Tasks = {
   /** Queued when a closed board has changed or was reopened. */
   'board-changed': { boardId: string }
   'event-put-off': { eventId: string }
+  /** A member's new name changes no board, so no board would queue `board-changed`. */
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }

@@ -58,7 +58,10 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
   return { ...node, children }
 }
 
-/** Adds `eventId` to each `[[link]]` in an event's description, so the link opens the target saved for that event. */
+/**
+ * Adds `eventId` to each `[[link]]` in an event's description, so the link opens the target saved for that event. An
+ * invitation needs this because `events` comes before `resources`, and so can't call `resolveLinks`.
+ */
 export function withEventIdInWikiLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)

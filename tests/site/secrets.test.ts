@@ -331,8 +331,9 @@ describe('a draft, with its board and its published notes', () => {
       ['slug', 'title'].map((field) => `${words.get(field)} at /api/own-data`),
     )
 
-    const told = toldWords(await answersFrom(site, world, role, addresses))
-    expect(told.sort()).toEqual(role === 'moderator' ? ownData.sort() : [])
+    const sent = await answersFrom(site, world, role, addresses)
+    expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
+    expect(toldWords(sent).sort()).toEqual(role === 'moderator' ? ownData.sort() : [])
   })
 
   test('is only in the private part of an export', async () => {
@@ -359,5 +360,16 @@ describe('a draft, with its board and its published notes', () => {
       expect(places('note')).toContain(`/api/boards/${id}`)
       if (words.has('notes')) expect(places('notes')).toContain(paths.notes(slug))
     }
+  })
+
+  test('is in the lists and feeds once it is published', async () => {
+    await site.client.query(`UPDATE "Event" SET status = 'published' WHERE id = ANY($1)`, [drafts.map(({ id }) => id)])
+    await settled(site)
+
+    const lists = ['/', '/events', '/notes', '/embed', '/api/notes', '/api/topics', '/api/events?limit=1000']
+    const feeds = ['/feed.xml', '/feed.json', '/calendar.ics', '/sitemap.xml']
+    const sent = await answersFrom(site, world, 'visitor', [...lists, ...feeds])
+
+    expect(sent.filter((answer) => !addresses.has(answer.address) || toldWords([answer]).length === 0)).toEqual([])
   })
 })

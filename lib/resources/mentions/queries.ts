@@ -36,6 +36,7 @@ const sanitizeName = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200
 /**
  * Resolves each `[[link]]` to the target saved for it in the text `source`, and fixes links to headings. Broken links
  * become plain text, or are marked if `markBroken` is set. Only public items are targets, even for organizers.
+ * Always pass the `source` of a stored text, also in emails: without it, links are resolved by name.
  */
 export async function resolveLinks(
   _actor: Actor,
