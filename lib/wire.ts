@@ -1,4 +1,4 @@
-import { clearBoardAttendance } from '#lib/board/commands-attendance'
+import { clearBoardAttendance, clearParticipantAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { transaction } from '#lib/db/client'
@@ -39,7 +39,6 @@ import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/emai
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/emails/email-requests'
 import { notesMails } from '#lib/notes/emails/mail'
 import { thanksMails } from '#lib/notes/emails/mail-thanks'
-import { missedEventMails } from '#lib/notes/emails/missed-event'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { finishUnopposedEmailChange } from '#lib/people/account/email-change'
@@ -74,7 +73,6 @@ export const mailTemplates: MailTemplates = {
   ...seatConfirmationTemplates(buildCarryOverMailBlocks),
   ...notesMails,
   ...thanksMails,
-  ...missedEventMails,
   ...notesRequestMails,
 }
 
@@ -84,6 +82,7 @@ export const workers: Workers = {
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
+  'guest-withdrew': (guest) => transaction((tx) => clearParticipantAttendance(tx, guest)),
   'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),

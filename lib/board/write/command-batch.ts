@@ -198,7 +198,7 @@ export class CommandBatch {
     if (closed) return closed
     if (request.member && !who) return refuseSignedOut()
 
-    if (who) this.#claimGuest(who, claim)
+    if (who) this.#claimGuest(who, claim, request.merge)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     if (here) return this.#joinAgain(here, request, who)
 
@@ -248,7 +248,7 @@ export class CommandBatch {
     const admitted = this.#decide(command, { system: true }, hash, participantId, !watching)
     if (!admitted.ok) return admitted
 
-    if (guestId) this.#claimGuest(who, claim)
+    if (guestId) this.#claimGuest(who, claim, true)
     return ok({ ...this.#answer(participantId), joined: true })
   }
 
@@ -308,7 +308,10 @@ export class CommandBatch {
     return done
   }
 
-  #claimGuest(who: Identity, claim: Claim): void {
+  /** A closed board merges only if `isAsked`: whoever signs in after a meeting may be the next user of the browser. */
+  #claimGuest(who: Identity, claim: Claim, isAsked = false): void {
+    if (this.#board.stage === 'closed' && !isAsked) return
+
     const guest = findGuestToMerge(this.#board, claim.guest, who.personId)
     if (!guest) return
 
