@@ -283,6 +283,7 @@ describe('the checks', () => {
     "const seat = { status: { not: 'cancelled' } }\ntx.event.count({ where: { rsvps: { some: seat } } })",
     "tx.event.update({ where: { id }, data: { status: 'published' } })",
     "if (notes?.status === 'draft' || message.status === 'draft') return null",
+    "notes.filter(({ status }) => status === 'published')",
     "if (event.status === 'cancelled') return null",
     "type NotesStatus = 'draft' | 'published'",
     "// event.status !== 'draft'",

@@ -20,13 +20,14 @@ import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/topic-
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
+import { maySeeEvent } from '#lib/events/policy'
 import { ok, type Result } from '#lib/result'
 import type { BoardPage } from './queries.ts'
 
 /** The topics of earlier boards that this viewer may see. */
 export async function getEarlierTopics(claim: Claim, boardId: string): Promise<Result<Earlier>> {
   const [found, who] = await Promise.all([readBoard(db(), boardId), identifyViewer(boardId, claim)])
-  if (!found || (found.status === 'draft' && !who?.organizer)) return refuseNoSuchBoard()
+  if (!found || !maySeeEvent(who, found)) return refuseNoSuchBoard()
   const { board, status, over } = found
   const { kind } = viewerAccessOf(board, { ...claim, who }, over)
   const seen = viewBoard(board, kind, status === 'cancelled')

@@ -1,5 +1,4 @@
 import type { Actor } from '#lib/auth/actor'
-import { isOrganizer } from '#lib/auth/actor'
 import type { Claim } from '#lib/board/context/guest-cookie'
 import { serverNow, syncServerClock } from '#lib/board/context/server-time'
 import { missedMeeting } from '#lib/board/decide/seat'
@@ -17,6 +16,7 @@ import { normalizeBoardCode } from '#lib/board/write/admission-code'
 import { participantsConnectedLocally } from '#lib/board/write/presence-tracker'
 import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
+import { maySeeEvent } from '#lib/events/policy'
 import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
@@ -35,7 +35,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     syncServerClock(),
   ])
   const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))
-  if (!first || (first.status === 'draft' && !who?.organizer)) return refuseNoSuchBoard()
+  if (!first || !maySeeEvent(who, first)) return refuseNoSuchBoard()
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
     (await runDueTimers(boardId, first.board, first.now)) ||
@@ -86,7 +86,7 @@ export async function getGuestNameToMerge({ sessionId, guest }: Claim, boardId: 
 /** The event's slug. Null if no event has this code, or if the event is a draft and the actor is not an organizer. */
 export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findEventByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
-  return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
+  return event && maySeeEvent(actor, event) ? event.slug : null
 }
 
 /** A board's topics, for pages other than the board. `mine`: this member has voted for the topic. */
@@ -107,7 +107,7 @@ export type OpenTopics = {
  */
 export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
-  if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
+  if (!found || !maySeeEvent(actor, found)) return null
   const { board, status, meeting, now } = found
   const me = actor.kind === 'member' ? findParticipantByPersonId(board, actor.id) : undefined
   const ballot = me && board.ballots.get(me.id)
@@ -140,7 +140,7 @@ export type DiscussedTopic = { title: string; spentMs: number; continued: number
 
 export async function getDiscussedTopics(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
   const found = await readBoard(db(), eventId)
-  if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
+  if (!found || !maySeeEvent(actor, found)) return null
   const { stage, topics } = viewBoard(found.board, 'public')
   const discussed = topics.filter((topic) => topic.status === 'discussed' && topic.spentMs > 0)
   if (stage !== 'closed' || discussed.length === 0) return null

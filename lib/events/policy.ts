@@ -15,6 +15,10 @@ export function maySeeEmailAddresses(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 
-export function maySeeEvent(actor: Actor, event: { status: EventStatus }): boolean {
-  return isPublicEvent(event) || isOrganizer(actor)
+/** Only organizers see a draft. A board knows its viewer by an identity instead of an actor, or not at all. */
+export function maySeeEvent(viewer: Actor | { organizer: boolean } | null, event: { status: EventStatus }): boolean {
+  if (isPublicEvent(event)) return true
+  if (viewer === null) return false
+
+  return 'organizer' in viewer ? viewer.organizer : isOrganizer(viewer)
 }

@@ -22,7 +22,7 @@ async function tryInsertBoard(tx: Tx, eventId: string, byOrganizer: boolean): Pr
       coalesce(s."earlyVoting" AND NOT s."topicsHidden", ${unset.earlyVoting && !unset.topicsHidden}),
       date_trunc('milliseconds', clock_timestamp())
     FROM "Event" e LEFT JOIN "Site" s ON s."id" = 1
-    WHERE e."id" = ${eventId}::uuid AND (${byOrganizer} OR e."status" <> 'draft')
+    WHERE e."id" = ${eventId}::uuid AND (${byOrganizer} OR event_is_public(e))
     ON CONFLICT DO NOTHING`
 
   const taken = await tx.$queryRaw<unknown[]>`

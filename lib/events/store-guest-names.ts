@@ -27,7 +27,7 @@ export async function listPublicGuestNames(eventId: string, limit: number): Prom
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
       JOIN "Rsvp" r ON r."personId" = n."personId" AND r."eventId" = ${eventId}::uuid AND r."status" = 'going'
-      JOIN "Event" e ON e."id" = r."eventId" AND e."status" = 'published' AND e."overAt" > clock_timestamp()
+      JOIN "Event" e ON e."id" = r."eventId" AND event_is_published_and_upcoming(e, clock_timestamp())
       JOIN "Person" p ON p."id" = r."personId"
      WHERE ${isNameVisible} ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
   return found.map(({ name }) => name)

@@ -105,7 +105,7 @@ export function formatPastPlace({ mode, place }: { mode: EventMode; place: strin
 }
 
 /** Says that the link to an upcoming event's call comes by email; empty if none comes. Pass `going` for a guest with a seat. */
-export function callLinkHint({ mode, status }: { mode: EventMode; status: string }, going: boolean): string {
+export function callLinkHint({ mode, status }: { mode: EventMode; status: EventStatus }, going: boolean): string {
   if (mode === 'in-person' || status === 'cancelled') return ''
   return going ? t('The link comes by email.') : t('We’ll email you the link.')
 }

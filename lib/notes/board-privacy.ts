@@ -4,6 +4,7 @@ import type { Privacy } from '#lib/board/model/state'
 import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'
 import { listCallUrls } from '#lib/events/meeting-links/store'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { listSeatedGuestNames } from '#lib/events/store-guest-names'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { readEventWithNotes } from './store.ts'
@@ -26,7 +27,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
   return {
     ...(await readPrivacy(db(), eventId)),
     hasNotes: line !== null,
-    eventIsDraft: meeting.event.status === 'draft',
+    eventIsDraft: !isPublicEvent(meeting.event),
     names: [...new Set(names)].sort(),
     callUrls: mayPublishNotes(actor) ? await listCallUrls(db()) : [],
   }

@@ -10,7 +10,6 @@ const anyStatus = `['"](?:draft|published|cancelled)['"]`
 /** An event's status and the filters on it are defined once (rule 16). Returns one line for each other spelling. */
 export function ownEventFilters({ path, text }: Source): string[] {
   if (!/^(?:app|components|lib|prisma\/sql)\//.test(path) || definitions.includes(path)) return []
-  if (exemptFiles.eventFiltersLeft.includes(path)) return []
 
   const found = path.endsWith('.sql') ? sqlFilters(text.replace(/--.*$/gm, '')) : typeScriptFilters(path, text)
   return found.map((what) => `${path}: ${what.trim()}`)
@@ -136,18 +135,24 @@ function ownStatusTypes(code: string): string[] {
 }
 
 /** What has the statuses "draft" and "published" too, by its name in the code or by the path of its file. */
-const otherOwners = /^(?:notes|entry|page|item|link|message)$/
+const otherOwners = /^(?:notes|entry|entries|pages?|items?|links?|messages?)$/
 const filesOfOtherOwners = /\/(?:notes|resources|library)\//
 
 /**
- * Comparisons that restate a filter: with "draft", with "published" and the end, or with "published" in a list.
+ * Lines that restate a filter: they compare with "draft", with "published" and the end, or with "published" in a list.
  * Whether a single event is published or canceled may be asked anywhere, because neither shows a draft.
  */
 function comparisons(path: string, code: string): string[] {
-  return code.split('\n').filter((line) =>
-    [...line.matchAll(/(?:(\w+)\)?\??\.)?\b\w*[sS]tatus [!=]== '(draft|published)'/g)].some(([, owner, status]) => {
-      const isOfEvent = /event/i.test(owner ?? '') || !(otherOwners.test(owner ?? '') || filesOfOtherOwners.test(path))
-      return isOfEvent && (status === 'draft' || /\.filter\(|\bisOver\(|overAt [<>]| [<>]=? \S*overAt/.test(line))
-    }),
-  )
+  return code.split('\n').filter((line) => {
+    const list = /(\w+)\.filter\(/.exec(line)?.[1]
+    const isFilter = /\.filter\(|\bisOver\(|overAt [<>]| [<>]=? \S*overAt/.test(line)
+
+    return [...line.matchAll(/(?:(\w+)\)?\??\.)?\b\w*[sS]tatus [!=]== '(draft|published)'/g)].some(
+      ([, owner, status]) => mayBeEvent(owner ?? list ?? '', path) && (status === 'draft' || isFilter),
+    )
+  })
+}
+
+function mayBeEvent(name: string, path: string): boolean {
+  return /event/i.test(name) || !(otherOwners.test(name) || filesOfOtherOwners.test(path))
 }

@@ -1,6 +1,7 @@
-import type { Board, EventStatus, Id, Meeting } from '#lib/board/model/state'
+import type { Board, Id, Meeting } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
 import { boardDb } from '#lib/db/client'
+import type { EventStatus } from '#lib/events/rules-status'
 
 /** The latest state of a board in this process, and whether it may be outdated. Concurrent requests share one read. */
 export class CachedBoard {

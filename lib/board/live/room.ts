@@ -1,12 +1,14 @@
 import { serverNow } from '#lib/board/context/server-time'
 import { MODERATOR_AWAY_MS, MODERATOR_LONG_AWAY_MS } from '#lib/board/decide/people'
 import { diffMaps } from '#lib/board/model/immutable-maps'
-import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
+import { type Board, type Id, meetingHasEnded } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import type { ViewKind } from '#lib/board/rules/policy'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
+import { maySeeEvent } from '#lib/events/policy'
+import type { EventStatus } from '#lib/events/rules-status'
 import { siteLanguage } from '#lib/language'
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/open-stream-registry'
@@ -106,11 +108,11 @@ export class Room {
    * refusing, since the notification that it was published may not have arrived yet.
    */
   async mayRead(organizer: boolean): Promise<boolean> {
-    if (organizer || this.live.status !== 'draft') return true
+    if (maySeeEvent({ organizer }, this.live)) return true
 
     this.live.noteVersion(null)
     await this.live.ready()
-    return this.live.status !== 'draft'
+    return maySeeEvent({ organizer }, this.live)
   }
 
   leave(reader: Reader): void {
@@ -242,7 +244,7 @@ export class Room {
 
     const { board } = this.live
     for (const reader of [...this.readers.keys()]) {
-      if (status === 'draft' && !reader.viewer.who?.organizer) this.dismiss(reader, 'gone')
+      if (!maySeeEvent(reader.viewer.who, { status })) this.dismiss(reader, 'gone')
       else if (board && !reader.send(this.#channel(reader.access.kind, board).snapshot())) this.leave(reader)
     }
   }

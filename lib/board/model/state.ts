@@ -171,8 +171,6 @@ export type MergedVotes = { moved: number; released: number }
 /** The acting moderator, who stands in while no moderator is connected: their participant id, and since when. */
 export type Deputy = { id: Id; at: Instant }
 
-export type EventStatus = 'draft' | 'published' | 'cancelled'
-
 /** The board's event, as pages show it. `startsAt` and `endsAt` are ISO strings. */
 export type Meeting = {
   title: string

@@ -2,7 +2,6 @@ import type {
   Act,
   Board,
   Current,
-  EventStatus,
   Id,
   Instant,
   Line,
@@ -16,6 +15,7 @@ import type {
   Topic,
 } from '#lib/board/model/state'
 import { IDLE_TABLES } from '#lib/board/model/state'
+import type { EventStatus } from '#lib/events/rules-status'
 
 type InOtherSqlTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
 

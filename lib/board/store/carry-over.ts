@@ -20,14 +20,14 @@ const bearsName = Prisma.sql`NOT (t."anonymous" OR t."hidden" OR t."status" IN (
   OR ${authorsAreHidden} OR b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL)`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
-const canCarryOver = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
+const canCarryOver = Prisma.sql`(b."stage" = 'closed' AND event_is_published(e) AND e."startsAt" < here."startsAt"
   AND e."startsAt" > here."startsAt" - make_interval(months => ${CARRY_OVER_LIMITS.months}::int)
   AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
 /** SQL: the copies of topic `t` on later boards, except removed ones and those of canceled events. */
 const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId"
   WHERE c."carriedBoardId" = t."boardId" AND c."carriedTopicId" = t."id"
-    AND c."status" <> 'removed' AND ce."status" <> 'cancelled'`
+    AND c."status" <> 'removed' AND NOT event_is_canceled(ce)`
 
 /** SQL: the votes of topic `t`. */
 const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM "Vote" v
@@ -164,7 +164,7 @@ export async function readTopicHistory(
           FROM "Participant" v WHERE v."boardId" = e."id" AND v."personId" = ${viewerId})) AS "viewer"
     FROM chain c JOIN "Topic" t ON t."boardId" = c."boardId" AND t."id" = c."topicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
-      JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = b."id" AND e."status" <> 'draft'
+      JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = b."id" AND event_is_public(e)
     ORDER BY c."step" DESC`
 }
 

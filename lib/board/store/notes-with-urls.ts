@@ -1,5 +1,6 @@
 import { closingRoundTitle, shownTitleOf } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
+import { publicEvents } from '#lib/events/rules-status'
 import { urlMarkers } from '#lib/markdown/urls'
 
 export type LineWithUrl = { kind: string; text: string; topic: string; event: { slug: string; title: string } }
@@ -11,7 +12,7 @@ export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWith
       ...{ hidden: false, removed: false },
       OR: urlMarkers.map((contains) => ({ text: { contains } })),
       AND: { OR: [{ topicId: null }, { topic: { hidden: false, status: { not: 'removed' } } }] },
-      board: { event: { status: { not: 'draft' } } },
+      board: { event: publicEvents },
     },
     select: {
       kind: true,

@@ -1,15 +1,9 @@
-import {
-  type Board,
-  type EventStatus,
-  type Id,
-  type Instant,
-  type Meeting,
-  meetingHasEnded,
-} from '#lib/board/model/state'
+import { type Board, type Id, type Instant, type Meeting, meetingHasEnded } from '#lib/board/model/state'
 import type { MeetingTimes } from '#lib/board/rules/meeting-time'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import type { EventStatus } from '#lib/events/rules-status'
 import { boardFromRows, type StoredBoardRow } from './board-row-mapping.ts'
 import {
   actTable,

@@ -1,6 +1,7 @@
 import type { Claim } from '#lib/board/context/guest-cookie'
-import type { EventStatus } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/identities'
+import { maySeeEvent } from '#lib/events/policy'
+import type { EventStatus } from '#lib/events/rules-status'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -8,7 +9,7 @@ import { t } from '#lib/translation/t'
 export function refuseIfCanceledOrDraft(status: EventStatus, who: Identity | null): Result<never> | null {
   if (status === 'cancelled')
     return fail('conflict', 'event-cancelled', t('This meeting is cancelled, so its board stays as it is.'))
-  return status === 'draft' && !who?.organizer ? refuseNoSuchBoard() : null
+  return maySeeEvent(who, { status }) ? null : refuseNoSuchBoard()
 }
 
 /** The refusal for a missing board, and for one that this viewer must not know of. */

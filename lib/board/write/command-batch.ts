@@ -8,7 +8,6 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
-  type EventStatus,
   findParticipantByPersonId,
   type Id,
   type Instant,
@@ -23,6 +22,7 @@ import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { Identity } from '#lib/board/store/identities'
 import type { AcceptedCommand, Answer, StoredBoard } from '#lib/board/store/read'
 import type { CommandLogEntry } from '#lib/board/store/write'
+import { type EventStatus, isPublicEvent } from '#lib/events/rules-status'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -127,7 +127,8 @@ export class CommandBatch {
     if (earlierAnswer) return earlierAnswer
 
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
-    const closed = bypassesChecks && this.#status !== 'draft' ? null : refuseIfCanceledOrDraft(this.#status, who)
+    const closed =
+      bypassesChecks && isPublicEvent({ status: this.#status }) ? null : refuseIfCanceledOrDraft(this.#status, who)
     if (closed) return closed
 
     const isMember = who !== null && !who.seat

@@ -1,5 +1,6 @@
 import { noSuchEvent } from '#lib/events/rules'
 import { isEndedByOrganizer, type RsvpState } from '#lib/events/rules-guest-state'
+import { type EventStatus, isPublicEvent } from '#lib/events/rules-status'
 import { waitlistClosesMs } from '#lib/events/seats-and-waitlist/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText, wordsOf } from '#lib/search/rules-words'
@@ -9,12 +10,12 @@ import { t } from '#lib/translation/t'
  * The time from which check-in grants a seat even if the event is full: when the waitlist closes, so that no one who
  * waits is passed over. There is no end time, so hosts can add check-ins later. Null for a canceled event or a draft.
  */
-export function walkInsOpenAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
+export function walkInsOpenAt({ status, startsAt }: { status: EventStatus; startsAt: Date }): Date | null {
   return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
 }
 
-export function checkWalkInsOpen(event: { status: string; startsAt: Date }, now: Date): Result<null> {
-  if (event.status === 'draft') return noSuchEvent()
+export function checkWalkInsOpen(event: { status: EventStatus; startsAt: Date }, now: Date): Result<null> {
+  if (!isPublicEvent(event)) return noSuchEvent()
   const opensAt = walkInsOpenAt(event)
   if (!opensAt) return fail('conflict', 'event-cancelled', t('This event was canceled.'))
   return now >= opensAt

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { wantedFields } from '#lib/events/roles/rules'
 import { rsvpStates } from '#lib/events/rules-guest-state'
+import { eventStatuses } from '#lib/events/rules-status'
 import { eventModes, eventParams, seatModes } from '#lib/events/schema'
 import { pick, pickFromEachSetting } from '#lib/events/schema-settings'
 import { operation } from '#lib/http/handler/api-operation'
@@ -12,7 +13,7 @@ const organizerRefusals = { 403: ['organizers-only'] } as const
 const editableEvent = z.strictObject({
   id: z.uuid(),
   slug: z.string(),
-  status: z.enum(['draft', 'published', 'cancelled']),
+  status: z.enum(eventStatuses),
   revision: count,
   title: z.string(),
   summary: z.string(),

@@ -28,7 +28,7 @@ async function hasUpcomingRsvp(tx: Tx, subscriptionId: string): Promise<boolean>
     SELECT 1 FROM "Subscription" s JOIN "Person" p ON p."email" = s."email"
       JOIN "Rsvp" r ON r."personId" = p."id" JOIN "Event" e ON e."id" = r."eventId"
      WHERE s."id" = ${subscriptionId}::uuid AND r."status" <> 'cancelled'
-       AND e."status" = 'published' AND e."startsAt" > clock_timestamp() LIMIT 1`
+       AND event_is_published(e) AND e."startsAt" > clock_timestamp() LIMIT 1`
   return rows.length > 0
 }
 

@@ -1,12 +1,11 @@
 import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
+import { type EventState, isPublicEvent } from '#lib/events/rules-status'
 import { fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
-
 /** An event can be announced while it is published and not over. */
 export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null> {
-  if (event.status === 'draft')
+  if (!isPublicEvent(event))
     return fail('conflict', 'not-published', t('Publish the event first, then email subscribers.'))
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
   if (event.overAt <= now) return fail('conflict', 'event-over', t('This event is over.'))

@@ -17,7 +17,7 @@ const isInvitationDue = Prisma.sql`r."invitationDue" AND r."status" <> 'cancelle
 export async function listEventsWithDueInvitations(): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = e."id" AND ${isInvitationDue})`
   return rows.map(({ id }) => id)
 }

@@ -111,7 +111,7 @@ export async function listUnannouncedEvents(
   return tx.$queryRaw`
     SELECT e."id", ${sendsAt} AS "sendsAt", ${sendsAt} <= clock_timestamp() AS "due", ${needsNotice} AS "needsNotice"
       FROM "Event" e
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
        ${seriesId ? Prisma.sql`AND e."seriesId" = ${seriesId}::uuid` : Prisma.empty}
        ${eventId ? Prisma.sql`AND e."id" = ${eventId}::uuid` : Prisma.empty}
@@ -122,7 +122,7 @@ export async function listUnannouncedEvents(
 export async function findNextOpenEventId(tx: Tx, among: 'all' | 'announced'): Promise<string | null> {
   const [event] = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE e."status" = 'published' AND ${rsvpsCloseAt} > clock_timestamp()
+     WHERE event_is_published(e) AND ${rsvpsCloseAt} > clock_timestamp()
        AND (${among === 'all'} OR EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id"))
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return event?.id ?? null

@@ -3,6 +3,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/rules-guest-state'
 import { meetingOpensAt } from '#lib/events/rules-meeting-time'
+import type { EventStatus } from '#lib/events/rules-status'
 import { operation } from '#lib/http/handler/api-operation'
 import { perLanguage } from '#lib/language'
 import { linkToken, optionalBoolean } from '#lib/text'
@@ -54,7 +55,7 @@ export type JoinBarrier =
 
 type Seat = StateColumns & { mode: string | null; person: { removedAt: Date | null } }
 type Meeting = {
-  status: string
+  status: EventStatus
   mode: string
   place: string | null
   joinUrl: string | null

@@ -7,6 +7,7 @@ import { env } from '#lib/env'
 import { linkRsvpToParticipant, setCheckIn } from '#lib/events/attendance/store'
 import { joinDetailsOf, meetingUrlOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import { isMeetingTime, meetingOpensAt } from '#lib/events/rules-meeting-time'
+import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
@@ -80,7 +81,7 @@ type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>> 
 export async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
   const rsvp = token && (await findRsvpForMeetingLink(tx, token.id))
-  if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
+  if (!rsvp || rsvp.person.removedAt || !isPublicEvent(rsvp.event)) return null
 
   const scope = meetingLinkTokenScope(rsvp)
   return checkToken(token, scope, new Date()) === 'bad' ? null : { ...rsvp, givesSeat: tokenGivesSeat(token, scope) }
@@ -258,6 +259,6 @@ async function findRsvpForMeetingLink(tx: Tx, id: string) {
 }
 
 async function findUpcomingSeatOfPerson(eventId: string, personId: string) {
-  const event = { status: 'published' as const, overAt: { gt: new Date() } }
+  const event = publishedAndUpcomingEvents(new Date())
   return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })
 }

@@ -21,6 +21,7 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts/mail'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
@@ -165,7 +166,7 @@ export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-me
     const event = message?.eventId ? await findEvent(message.eventId) : null
     const recipient = message && (await readPersonalizedMailParts(payload, to, event))
     // Only a test is sent while the event is a draft, because a draft has no public page for the email to link to.
-    const hidden = event?.status === 'draft' && !payload.test
+    const hidden = event && !isPublicEvent(event) && !payload.test
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
     if (!recipient || hidden || late) return null

@@ -8,6 +8,7 @@ import { env } from '#lib/env'
 import type { TopicTeaser } from '#lib/events/mail-parts/mail'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
@@ -111,7 +112,7 @@ export async function getMessage(
     tags: tag && !tags.some((each) => each.tag === tag) ? [...tags, { tag, count: 0 }] : tags,
     outcome: message && (state === 'sending' || state === 'sent') ? await deliveryReportOf(id, page) : null,
     post:
-      message && event && event.status !== 'draft'
+      message && event && isPublicEvent(event)
         ? `${toPlainText(message.tree as unknown as Root, env().siteUrl)}\n\n${env().siteUrl}${paths.event(event.slug)}`
         : null,
   })

@@ -1,3 +1,4 @@
+import { type EventStatus, isPublicEvent } from '#lib/events/rules-status'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -33,11 +34,11 @@ export function messageStateOf({ sendAt, reached, finishedAt }: SendProgress, no
 
 /** Checks that a message can be sent: its event isn't a draft, and it has an audience with at least one recipient. */
 export function checkMessageSendable(
-  event: { status: string } | null,
+  event: { status: EventStatus } | null,
   audience: readonly string[],
   recipients: number,
 ): Result<null> {
-  if (event?.status === 'draft')
+  if (event && !isPublicEvent(event))
     return fail('conflict', 'not-published', t('Publish the event first, then email people.'))
   if (audience.length === 0) {
     const message = t('Choose who gets it.')

@@ -1,9 +1,10 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
-import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
+import { type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/attendance/store'
 import { inviteesSql } from '#lib/events/invitations/store-invitees'
+import type { EventStatus } from '#lib/events/rules-status'
 import { onWaitlistSql } from '#lib/events/store-guest-state-sql'
 import type { MailErrorColumns } from '#lib/mail/rules-delivery-failures'
 import { audienceFilterOf } from './rules.ts'
@@ -24,7 +25,7 @@ const hasNotUnsubscribed = Prisma.sql`NOT has_unsubscribed(p."email")`
 // SQL for the previous event: the latest of the same series if there is one, or else the latest of the site.
 const previousEventSql = (eventId: string | null) => Prisma.sql`
   (SELECT l."id" FROM "Event" l, "Event" e WHERE e."id" = ${eventId}::uuid AND l."id" <> e."id"
-      AND l."status" = 'published' AND l."overAt" < least(e."startsAt", clock_timestamp())
+      AND event_is_published(l) AND l."overAt" < least(e."startsAt", clock_timestamp())
     ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
 
 // SQL: whether guest `r` attends in the mode `pool`. At a hybrid event without separate seats, guests match both modes.

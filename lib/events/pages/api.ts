@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { feedbackBody } from '#lib/events/feedback/schema'
 import { repeats, weekdays } from '#lib/events/recurrence/rules'
 import { ownSettingNames } from '#lib/events/recurrence/rules-inherited-settings'
+import { eventStatuses } from '#lib/events/rules-status'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody, seriesParams } from '#lib/events/schema'
 import { publicEvent } from '#lib/events/schema-event-view'
 import { pickFromEachSetting, settingGroups } from '#lib/events/schema-settings'
@@ -154,7 +155,7 @@ const seriesDate = z.strictObject({
     .strictObject({
       id: z.uuid(),
       title: z.string(),
-      status: z.enum(['draft', 'published', 'cancelled']),
+      status: z.enum(eventStatuses),
       endsAt: time,
       going: count,
       ownFields: z.array(z.enum(settingGroups)),

@@ -1,3 +1,4 @@
+import type { EventStatus } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
 import type { EventSettings } from '#lib/events/schema-settings'
 import { perLanguage } from '#lib/language'
@@ -70,7 +71,7 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
  * Whether an event is skipped or canceled. The series creates no event in its place. Edits to the series apply to such
  * an event only once it is restored.
  */
-export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
+export const isSkippedOrCanceled = (event: { status: EventStatus; skippedFrom: EventStatus | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 
 /** The fields that all events of a series share. If the title has a number, it increases with each event. */

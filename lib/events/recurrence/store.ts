@@ -60,7 +60,7 @@ export async function listSeries(): Promise<Listed[]> {
       FROM "Series" s
       LEFT JOIN LATERAL (
         SELECT min("startsAt") AS "next", count(*)::int AS "upcoming" FROM "Event" e
-         WHERE "seriesId" = s."id" AND "status" <> 'cancelled' AND "skippedFrom" IS NULL
+         WHERE "seriesId" = s."id" AND NOT event_is_canceled(e) AND "skippedFrom" IS NULL
            AND ${isUpcoming}) e ON true
      ORDER BY e."next" NULLS LAST, s."id" LIMIT 500`
 }

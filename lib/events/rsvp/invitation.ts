@@ -11,6 +11,7 @@ import type { InvitationView, RememberedSeat } from '#lib/events/invitations/vie
 import { readEventById } from '#lib/events/lists/store'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/rules-guest-state'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findEvent, findRsvp, findRsvps } from '#lib/events/store'
@@ -60,7 +61,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
     readEventById(invited.eventId),
     readInviteeRsvpState(invited.eventId, guest),
   ])
-  if (!event || event.status === 'draft') return noSuchEvent()
+  if (!event || !isPublicEvent(event)) return noSuchEvent()
   const open = checkEventAcceptsRsvps({ status: event.status, overAt: new Date(event.overAt) }, new Date())
   const possible = open.ok && !state && event.rsvpsClosed ? rsvpsClosed() : open
   return ok({

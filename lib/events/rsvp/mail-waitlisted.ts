@@ -7,7 +7,6 @@ import {
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
-  isOver,
   loadRsvpForMail,
   type RsvpForMail,
   regularBlock,
@@ -16,6 +15,7 @@ import {
   withCalendarCancellation,
 } from '#lib/events/mail-parts/mail'
 import { guestState } from '#lib/events/rules-guest-state'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import { perLanguage } from '#lib/language'
 import type { MailPayloads, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
@@ -36,7 +36,7 @@ export async function waitlistedMail(payload: Payload, to: string): Promise<Rend
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled' && (changed || restored))
     return roleHolderUpdateMail(rsvp, changed ? 'changed' : 'restored', payload)
-  if (rsvp?.status !== 'waitlisted' || rsvp.event.status !== 'published' || isOver(rsvp.event)) return null
+  if (rsvp?.status !== 'waitlisted' || !isPublishedAndUpcoming(rsvp.event, new Date())) return null
   if (sequence !== undefined && rsvp.sequence !== sequence) return null
 
   const { event } = rsvp

@@ -20,6 +20,7 @@ import { roleMails } from '#lib/events/roles/moderators'
 import { eventRoles } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { guestState } from '#lib/events/rules-guest-state'
+import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 import { formatDeadline, seatsOpenedUpText } from '#lib/events/seats-and-waitlist/view'
 import * as store from '#lib/events/store'
@@ -75,7 +76,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   // Asks a guest to confirm their RSVP. It omits the name and topic, which a stranger may have typed.
   'rsvp-request': async ({ requestId }, to) => {
     const request = await findRsvpRequestForMail(requestId)
-    if (request?.event.status !== 'published' || isOver(request.event)) return null
+    if (!request || !isPublishedAndUpcoming(request.event, new Date())) return null
 
     const { event } = request
     const site = await getSite(visitor)

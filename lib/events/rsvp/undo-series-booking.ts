@@ -6,6 +6,7 @@ import type { Event } from '#lib/db/generated/client'
 import { seriesName } from '#lib/events/recurrence/rules-titles'
 import { isRegular, removeRegular } from '#lib/events/regulars/store'
 import { invalidLinkError } from '#lib/events/rules'
+import { isPublishedEvent } from '#lib/events/rules-status'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findRsvp } from '#lib/events/store'
 import { isId } from '#lib/ids'
@@ -64,7 +65,7 @@ export async function getUndoSeriesPageData(actor: Actor, text: string): Promise
 
   const { hourCycle } = await getSite(actor)
   const dates = (await listBookedEvents(db(), booking))
-    .filter(({ status }) => status === 'published')
+    .filter(isPublishedEvent)
     .map((event) => formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle))
   const canUndo = dates.length > 0 || (await isRegular(db(), series.id, booking.personId))
   return { name: seriesName(series.title), canUndo, dates }

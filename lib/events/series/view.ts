@@ -3,6 +3,7 @@ import type { LocalStartSummary } from '#lib/events/changes/rules-time-zones'
 import type { Confirmation } from '#lib/events/changes/view'
 import { type Pattern, patternOf } from '#lib/events/recurrence/rules'
 import type { OwnSetting } from '#lib/events/recurrence/rules-inherited-settings'
+import type { EventStatus } from '#lib/events/rules-status'
 import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { seriesPrivacyOf } from './rules-privacy.ts'
 
@@ -56,7 +57,7 @@ export type SeriesDate = {
   event: {
     id: string
     title: string
-    status: 'draft' | 'published' | 'cancelled'
+    status: EventStatus
     endsAt: Date
     going: number
     ownFields: SettingGroup[]

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
 import { type GuestState, isActiveRsvp } from '#lib/events/rules-guest-state'
+import type { EventStatus } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
 import { eventParams } from '#lib/events/schema'
 import { callLinkHint } from '#lib/events/view'
@@ -21,7 +22,7 @@ export function mapUrl(place: string): string {
 
 /** Says that the link comes by email, unless the page already shows it, or the viewer's RSVP has ended. */
 export function callLinkHintForViewer(
-  event: { mode: EventMode; status: string },
+  event: { mode: EventMode; status: EventStatus },
   seat: { state: GuestState | undefined; access: EventAccess | null },
 ): string {
   const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isActiveRsvp(seat.state)

@@ -5,6 +5,7 @@ import { isTimeZone } from '#lib/dates'
 import { largestSeed } from '#lib/events/pictures/view'
 import { maxEventsAhead } from '#lib/events/recurrence/rules'
 import { eventRoles } from '#lib/events/roles/rules'
+import { eventStatuses } from '#lib/events/rules-status'
 import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { seriesPrivacy } from '#lib/events/series/schema'
@@ -167,7 +168,7 @@ export const recordSchemas = {
     slug: storedSlug,
     formerSlugs: z.array(storedSlug),
     coverSeed: count.max(largestSeed).default(0),
-    status: z.enum(['draft', 'published', 'cancelled']),
+    status: z.enum(eventStatuses),
     date: day,
     startTime: time.nullable(),
     endTime: time.nullable(),
@@ -191,7 +192,7 @@ export const recordSchemas = {
       .nullable(),
     seriesId: id.nullable(),
     seriesDate: day.nullable(),
-    skippedFrom: z.enum(['draft', 'published', 'cancelled']).nullable().default(null),
+    skippedFrom: z.enum(eventStatuses).nullable().default(null),
     ownFields: list,
     seriesPrivacy: seriesPrivacy.nullable().default(null),
     mutedReminders: list,

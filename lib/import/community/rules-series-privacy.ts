@@ -1,4 +1,5 @@
 import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#lib/events/rules-inherited-privacy'
+import { isPublishedEvent } from '#lib/events/rules-status'
 import type { RecordOf } from '#lib/export/community/schema'
 import { defaultBoard } from '#lib/site/schema-board-defaults'
 import type { CommunityPlan } from './view.ts'
@@ -11,7 +12,7 @@ export function presumedSeriesPrivacyOf(id: string, { lists, site }: CommunityPl
   const startOf = ({ startsAt }: RecordOf<'events'>) => Date.parse(startsAt)
   const events = lists.events.filter(({ seriesId }) => seriesId === id).sort((a, b) => startOf(a) - startOf(b))
   const furthest = events.findLastIndex(({ status, skippedFrom }) => status !== 'cancelled' && !skippedFrom)
-  const held = events.filter((event) => event.status === 'published' && startOf(event) <= now.getTime())
+  const held = events.filter((event) => isPublishedEvent(event) && startOf(event) <= now.getTime())
 
   const defaults = site ?? defaultBoard
   const privacyOf = ({ id: eventId, chathamHouse = false, notesHidden = false }: RecordOf<'events'>): SeriesPrivacy =>

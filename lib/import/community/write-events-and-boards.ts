@@ -2,6 +2,7 @@ import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { listUnannouncedEvents } from '#lib/events/invitations/store'
 import { requestNotesAfterNo } from '#lib/events/invitations/store-cant-make-it'
 import { isReminderDue, reminders } from '#lib/events/rules-reminders'
+import { isPublicEvent } from '#lib/events/rules-status'
 import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -25,7 +26,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...privacySettingsOf(event, boards.get(event.id)),
     summaryTree: renderExportedText(event.summary, 'event').tree,
     ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
-    ...(event.status !== 'draft' && { skippedFrom: null }),
+    ...(isPublicEvent(event) && { skippedFrom: null }),
   })
   for await (const rows of toRowBatches(withUniqueSlugs(lists.events, taken), eventRow, advance))
     await insertRows(tx, { Event: rows })

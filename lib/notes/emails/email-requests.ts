@@ -7,6 +7,7 @@ import { env } from '#lib/env'
 import { findNextPublishedEvent, isDueRequestedNotes } from '#lib/events/feedback/store'
 import { readInviteeFooter } from '#lib/events/mail-parts/mail'
 import { noSuchEvent } from '#lib/events/rules'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
@@ -36,7 +37,7 @@ export async function requestNotesByEmail(
 ): Promise<Result<null>> {
   return transaction(async (tx) => {
     const event = (await readEventWithNotes(tx, { slug }))?.event
-    if (!event || event.status === 'draft') return noSuchEvent()
+    if (!event || !isPublicEvent(event)) return noSuchEvent()
     if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event is canceled.'))
     const requestId = await createNotesRequest(tx, { eventId: event.id, email, subscribe })
     await enqueueMail(tx, { kind: 'notes-request', to: email, payload: { requestId }, limit: 'request' })
@@ -195,7 +196,7 @@ async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requ
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
-       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND e."status" = 'published'
+       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND event_is_published(e)
          AND n."status" = 'published' AND ${isDueRequestedNotes}
       RETURNING q."id", q."email", q."afterNo")
     SELECT DISTINCT ON ("email") "id" AS "requestId", "email" FROM due ORDER BY "email", "afterNo"`

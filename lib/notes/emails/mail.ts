@@ -2,6 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts/mail'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
@@ -34,7 +35,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     // Skip the email if the board was reopened. For a generated draft, empty text shows that: reopening empties it.
     if (saved ? meeting.board !== 'closed' : meeting.notes.markdown === '') return null
     const publishes = person.role === 'organizer'
-    if (!publishes && meeting.event.status === 'draft') return null
+    if (!publishes && !isPublicEvent(meeting.event)) return null
     const moderates = meeting.moderatorIds.includes(person.id)
     if (!publishes && !moderates && !(await checkMayEditAsNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting

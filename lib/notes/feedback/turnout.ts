@@ -52,7 +52,7 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
 
 async function readPastEventsPage(wanted: number): Promise<{ ids: string[]; page: number; pages: number }> {
   const [found] = await db().$queryRaw<{ ids: string[]; page: number; pages: number }[]>`
-    WITH past AS (SELECT "id", "startsAt" FROM "Event" WHERE "status" = 'published' AND "overAt" <= ${new Date()})
+    WITH past AS (SELECT "id", "startsAt" FROM "Event" e WHERE event_is_published(e) AND "overAt" <= ${new Date()})
     SELECT pages, page, ARRAY(
       SELECT "id"::text FROM past ORDER BY "startsAt" DESC, "id" DESC LIMIT ${perPage} OFFSET (page - 1) * ${perPage}) AS ids
       FROM (SELECT greatest(1, ceil(count(*) / ${perPage}::numeric))::int AS pages FROM past) counted,
@@ -72,7 +72,7 @@ async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Co
   const rows = await db().$queryRaw<Counts[]>`
     ${prepared} WITH held AS MATERIALIZED (
       SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
-       WHERE e."status" = 'published' AND e."startsAt" <= now()),
+       WHERE event_is_published(e) AND e."startsAt" <= now()),
     guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
        WHERE e."id" = ANY(${idArrayParameterSql(ids)}) AND ${countsTowardAttendance}),
     visits AS (

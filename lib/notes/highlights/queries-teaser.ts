@@ -39,7 +39,7 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
 async function readPublishedTitles(eventId: string, lastId: string | null): Promise<Set<string>> {
   const notes = await db().$queryRaw<{ tree: Root }[]>`
     SELECT n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
-     WHERE n."status" = 'published' AND e."status" <> 'draft' AND e."id" IN (
+     WHERE n."status" = 'published' AND event_is_public(e) AND e."id" IN (
        SELECT ${lastId}::uuid UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
 
   return new Set(notes.flatMap(({ tree }) => tree.children.flatMap(titlesIn)))

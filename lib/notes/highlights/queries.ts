@@ -20,7 +20,7 @@ export type Highlights = {
 
 const maxTakeaways = 3
 
-const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND e."status" <> 'draft'`
+const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND event_is_public(e)`
 
 async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { tree: Root })[]>`
@@ -39,7 +39,7 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 /** SQL for the id of the last event that was held before this one, in the same series if possible. */
 function previousEventSql(eventId: string): Prisma.Sql {
   const last = (among: Prisma.Sql) => Prisma.sql`(
-    SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"
+    SELECT l."id" FROM "Event" l WHERE ${among} AND event_is_published(l) AND l."startsAt" < here."startsAt"
        AND l."overAt" <= clock_timestamp()
      ORDER BY l."startsAt" DESC, l."id" LIMIT 1)`
   return Prisma.sql`(

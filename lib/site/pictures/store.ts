@@ -22,13 +22,13 @@ const refersToPicture = (text: string) => Prisma.raw(`picture_ids(${text}) @> AR
 
 /** SQL: a row for each use of the picture `p`, with whether that use is public, and the notes that it belongs to. */
 const uses = Prisma.sql`
-  SELECT e."status" <> 'draft' AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
+  SELECT event_is_public(e) AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
    WHERE e."coverId" = p."id" OR ${refersToPicture('e."summary"')} OR ${refersToPicture('e."with"::text')}
   UNION ALL SELECT false, NULL FROM "Series" s WHERE s."coverId" = p."id" OR ${refersToPicture('s."summary"')}
     OR ${refersToPicture('s."with"::text')}
-  UNION ALL SELECT EXISTS (SELECT 1 FROM "Event" e WHERE e."place" = v."place" AND e."status" <> 'draft' AND e."mode" <> 'online'),
+  UNION ALL SELECT EXISTS (SELECT 1 FROM "Event" e WHERE e."place" = v."place" AND event_is_public(e) AND e."mode" <> 'online'),
     NULL FROM "Venue" v WHERE v."photoId" = p."id"
-  UNION ALL SELECT n."status" = 'published' AND e."status" <> 'draft', n."eventId"
+  UNION ALL SELECT n."status" = 'published' AND event_is_public(e), n."eventId"
     FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE ${refersToPicture('n."markdown" || n."photos"::text')}
   UNION ALL SELECT y."status" = 'published', NULL FROM "Entry" y WHERE ${refersToPicture('y."markdown"')}
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${refersToPicture('t."markdown"')}
@@ -54,7 +54,7 @@ export async function readPicture(
                 UNION ALL SELECT "eventId", "personId" FROM "EventRole" WHERE "role" = 'note-taker') m
                 JOIN "Event" own ON own."id" = m."eventId"
                WHERE m."personId" = ${readerId}::uuid
-                 AND (used."count" = 0 OR own."status" <> 'draft' AND m."eventId" = ANY(used."notesIds"))) AS "isEdited"
+                 AND (used."count" = 0 OR event_is_public(own) AND m."eventId" = ANY(used."notesIds"))) AS "isEdited"
       FROM "Picture" p, LATERAL (
         SELECT count(*) AS "count", bool_or(u."isPublic") AS "isPublic", array_agg(u."notesId") AS "notesIds" FROM (${uses}) u
       ) used
