@@ -1,13 +1,14 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/attendance/store'
+import { publishedEvents } from '#lib/events/rules-status'
 import { type PendingThanks, thanksWindowMs } from './schema.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
 // SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, or attended without one.
 const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended}) AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
-  AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${thanksWindow}
+  AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
   AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 const unthanked = (eventId: string) => Prisma.sql`
@@ -49,7 +50,7 @@ export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q.
 /** SQL for how many people wait for the requested notes of event `e`, without those who get them in a thank-you. */
 export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q
   WHERE q."eventId" = e."id" AND ${isDueRequestedNotes} AND NOT EXISTS (
-    SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = e."id"
+    SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId" JOIN "Event" e ON e."id" = r."eventId"
      WHERE p."email" = q."email" AND ${isDueThanks}))`
 
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
@@ -100,7 +101,7 @@ export async function listFeedbackComments(tx: Tx, eventId: string): Promise<str
  */
 export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
-  const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }
+  const where = { ...publishedEvents, startsAt: { gt: new Date() }, ...among }
   const next = await tx.event.findFirst({ where, orderBy: { startsAt: 'asc' } })
   return next ?? (seriesId ? findNextPublishedEvent(tx, null, afterId) : null)
 }
