@@ -143,7 +143,7 @@ it('gives roles back to someone who undoes a cancellation, unless someone else t
   valued(await volunteerForRole(olga, event.id, 'speaker'))
 
   const undo = async (who: Member) => getMyUndoCancelPreview(who, (await getEvent(who, event.slug)) as EventPageView)
-  expect(await undo(ana)).toEqual({ from: 'seat', seat: true, roles: ['host'] })
+  expect(await undo(ana)).toEqual({ from: 'seat', seat: true, roles: ['host'], getsNotes: false })
   for (const who of [ana, bo]) valued(await undoCancelAsMember(who, event.id))
   expect(await holdersOf(event)).toEqual(['Ana: host', 'Bo: note-taker', 'Olga: speaker'])
 })

@@ -91,12 +91,22 @@ it('moves no one in the last two hours, and gives a seat back to those who undo'
   valued(await cancelRsvpByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'waitlisted' })
   expect(await outbox('seat-offered')).toEqual([])
-  expect(valued(await getRsvpLinkPageData(visitor, ana)).undo).toEqual({ from: 'seat', seat: true, roles: [] })
+  expect(valued(await getRsvpLinkPageData(visitor, ana)).undo).toEqual({
+    from: 'seat',
+    seat: true,
+    roles: [],
+    getsNotes: false,
+  })
   valued(await undoCancelByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
   // Bo waited for it, and still does after the same slip.
   valued(await cancelRsvpByLink(bo))
-  expect(valued(await getRsvpLinkPageData(visitor, bo)).undo).toEqual({ from: 'waitlist', seat: false, roles: [] })
+  expect(valued(await getRsvpLinkPageData(visitor, bo)).undo).toEqual({
+    from: 'waitlist',
+    seat: false,
+    roles: [],
+    getsNotes: false,
+  })
   valued(await undoCancelByLink(bo))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
 })

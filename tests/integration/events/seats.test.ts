@@ -110,7 +110,7 @@ it('puts a member first on the waitlist on undo, also after the deadline for RSV
   const undo = async () => getMyUndoCancelPreview(mia, (await getEvent(mia, event.slug)) as EventPageView)
   expect(await undo()).toBeNull()
   valued(await cancelRsvpAsMember(mia, event.id))
-  expect(await undo()).toEqual({ from: 'seat', seat: false, roles: [] })
+  expect(await undo()).toEqual({ from: 'seat', seat: false, roles: [], getsNotes: false })
   valued(await undoCancelAsMember(mia, event.id))
   valued(await undoCancelAsMember(mia, event.id))
   valued(await cancelRsvpByLink(bo))
