@@ -1,14 +1,9 @@
-import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
-
-const noSubscription = () => () => undefined
+import { useLayoutEffect, useState } from 'react'
+import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 
 /** Hydration resets the textarea `id` to the server's text. This hook puts back what the user had typed by then. */
 export function useTextTypedBeforeHydration(id: string): void {
-  const isHydrating = useSyncExternalStore(
-    noSubscription,
-    () => false,
-    () => typeof document !== 'undefined',
-  )
+  const isHydrating = useBrowserValue(() => false, typeof document !== 'undefined')
   const [early] = useState(() => {
     const field = isHydrating ? document.getElementById(id) : null
     return field && field instanceof HTMLTextAreaElement

@@ -1,11 +1,10 @@
 'use client'
 
-import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t } from '#lib/translation/t'
-
-const subscribeToNothing = () => () => undefined
 
 type Props = { label: string; button?: string; text: string; short?: boolean }
 
@@ -13,11 +12,7 @@ type Props = { label: string; button?: string; text: string; short?: boolean }
 export function CopyableTextBox({ label, text, short = false, button = t('Copy to clipboard') }: Props): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<boolean | null>(null)
-  const hasClipboard = useSyncExternalStore(
-    subscribeToNothing,
-    () => Boolean(navigator.clipboard),
-    () => false,
-  )
+  const hasClipboard = useBrowserValue(() => Boolean(navigator.clipboard), false)
   const copy = async () => {
     box.current?.select()
     setCopied(

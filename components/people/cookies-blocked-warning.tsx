@@ -1,18 +1,13 @@
 'use client'
 
-import { type ReactNode, useSyncExternalStore } from 'react'
+import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
+import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t } from '#lib/translation/t'
-
-const subscribeToNothing = () => () => undefined
 
 /** A warning for browsers that block cookies, since signing in needs them. */
 export function CookiesBlockedWarning(): ReactNode {
-  const blocked = useSyncExternalStore(
-    subscribeToNothing,
-    () => !navigator.cookieEnabled,
-    () => false,
-  )
+  const blocked = useBrowserValue(() => !navigator.cookieEnabled, false)
   if (!blocked) return null
   return (
     <Notice tone="warning" title={t('Your browser blocks cookies.')} className="mb-6">

@@ -1,14 +1,6 @@
 'use client'
 
-import {
-  type FormEvent,
-  type ReactNode,
-  startTransition,
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react'
+import { type FormEvent, type ReactNode, startTransition, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import { type FormAction, formValues, initialFormState } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
@@ -20,12 +12,12 @@ import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { currentZoneName } from '#lib/date-format'
 import { defaultLanguage, languageOf, languages, siteLanguage, suggestLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
 const scope = 'welcome'
-const subscribeToNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
 // A switch of language mounts the whole page again. The new form starts with the values of this one.
@@ -62,8 +54,8 @@ type Props = {
 
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
 export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, backupFolder, zones }: Props): ReactNode {
-  const timeZone = useSyncExternalStore(subscribeToNothing, browserZone, () => '')
-  const language = useSyncExternalStore(subscribeToNothing, suggestedLanguage, siteLanguage)
+  const timeZone = useBrowserValue(browserZone, '')
+  const language = useBrowserValue(suggestedLanguage, siteLanguage())
   const [beforeSwitch] = useState(() => formBeforeSwitch && formValues(new FormData(formBeforeSwitch)))
   const formRef = useRef<HTMLFormElement>(null)
   useEffect(() => copyChosenLogo(formBeforeSwitch, formRef.current), [])

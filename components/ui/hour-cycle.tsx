@@ -1,11 +1,10 @@
 'use client'
 
-import { createContext, type ReactNode, use, useSyncExternalStore } from 'react'
+import { createContext, type ReactNode, use } from 'react'
 import type { HourCycle } from '#lib/date-format'
+import { useBrowserValue } from './use-browser-value.ts'
 
 const HourCycleContext = createContext<HourCycle>('h12')
-
-const noSubscription = () => () => undefined
 
 function readersHourCycle(): HourCycle {
   const { hour12 } = new Intl.DateTimeFormat(undefined, { hour: 'numeric' }).resolvedOptions()
@@ -14,7 +13,7 @@ function readersHourCycle(): HourCycle {
 
 /** Provides the 12- or 24-hour format: the site's setting on the server, then the reader's own in the browser. */
 export function HourCycleProvider({ site, children }: { site: HourCycle; children: ReactNode }): ReactNode {
-  const hourCycle = useSyncExternalStore(noSubscription, readersHourCycle, () => site)
+  const hourCycle = useBrowserValue(readersHourCycle, site)
   return <HourCycleContext value={hourCycle}>{children}</HourCycleContext>
 }
 

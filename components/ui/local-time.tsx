@@ -1,18 +1,13 @@
 'use client'
 
-import { type ReactNode, useSyncExternalStore } from 'react'
+import type { ReactNode } from 'react'
 import { formatViewerTime } from '#lib/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
-
-const noSubscription = () => () => undefined
+import { useBrowserValue } from './use-browser-value.ts'
 
 /** The time zone of the reader's device; null on the server, which does not know it. */
 export function useDeviceZone(): string | null {
-  return useSyncExternalStore(
-    noSubscription,
-    () => Intl.DateTimeFormat().resolvedOptions().timeZone,
-    () => null,
-  )
+  return useBrowserValue(() => Intl.DateTimeFormat().resolvedOptions().timeZone, null)
 }
 
 type Props = { start: string; end: string; zone: string }

@@ -1,12 +1,6 @@
-import { useSyncExternalStore } from 'react'
-
-const noSubscription = () => () => undefined
+import { useBrowserValue } from './use-browser-value.ts'
 
 /** False on the server and during hydration, then true. A component that mounts after hydration gets true at once. */
 export function useHydrated(): boolean {
-  return useSyncExternalStore(
-    noSubscription,
-    () => true,
-    () => false,
-  )
+  return useBrowserValue(() => true, false)
 }

@@ -1,6 +1,6 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -8,9 +8,8 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t, tIn } from '#lib/translation/t'
-
-const noSubscription = () => () => undefined
 
 type Field = 'name' | 'code'
 const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
@@ -36,11 +35,7 @@ export function NameAndAdmissionCodeForm({
   const [busy, setBusy] = useState(false)
   const [error, setError] = useState<{ field: Field; message: string } | null>(null)
 
-  const blocked = useSyncExternalStore(
-    noSubscription,
-    () => !navigator.cookieEnabled,
-    () => false,
-  )
+  const blocked = useBrowserValue(() => !navigator.cookieEnabled, false)
 
   const input = (name: Field) => form.current?.querySelector<HTMLInputElement>(`[name=${name}]`)
 
