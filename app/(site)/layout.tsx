@@ -1,14 +1,12 @@
 import type { ReactNode } from 'react'
+import { CurrentSiteShell } from '#app/current-site-shell.tsx'
 import { SampleNotice } from '#app/sample-notice.tsx'
-import { SiteShell } from '#components/layout/site-shell.tsx'
-import { currentActor, currentTheme } from '#lib/http/current-request'
-import { currentSite } from '#lib/site/cached-settings'
 
-export default async function Layout({ children }: { children: ReactNode }): Promise<ReactNode> {
+export default function Layout({ children }: { children: ReactNode }): ReactNode {
   return (
-    <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
+    <CurrentSiteShell>
       <SampleNotice />
       {children}
-    </SiteShell>
+    </CurrentSiteShell>
   )
 }

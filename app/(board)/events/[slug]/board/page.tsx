@@ -1,9 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
-import { notFoundPage } from '#app/guard'
 import { Board } from '#components/board/board.tsx'
-import { SiteShell } from '#components/layout/site-shell.tsx'
 import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.tsx'
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
 import { isOrganizer } from '#lib/auth/actor'
@@ -15,13 +13,7 @@ import { getMyMeetingLinkPath } from '#lib/events/meeting-links/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/pages/queries'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { isActiveRsvp } from '#lib/events/rules-guest-state'
-import {
-  currentActor,
-  currentCookies,
-  currentFormDraft,
-  currentSentForm,
-  currentTheme,
-} from '#lib/http/current-request'
+import { currentActor, currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getActionsForBoard } from '#lib/notes/action-items/action-items'
@@ -31,6 +23,7 @@ import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
+import { missingBoardPage } from './missing-board-page.tsx'
 import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
 import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
@@ -55,12 +48,8 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.board(event.slug), await searchParams))
   const claim = event ? await readClaim(await currentCookies(), event.id) : null
   const board = event && claim ? await getBoard(claim, event.id) : null
-  if (!event || !claim || !board?.ok)
-    return (
-      <SiteShell actor={actor} site={await currentSite()} theme={await currentTheme()}>
-        {notFoundPage(t('We can’t find that board. Its event may have moved.'))}
-      </SiteShell>
-    )
+  if (!event || !claim || !board?.ok) return missingBoardPage()
+
   const { me, kind, present, here, now, going, checkedIn, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)

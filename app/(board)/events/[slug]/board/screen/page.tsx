@@ -1,18 +1,15 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { notFoundPage } from '#app/guard'
+import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board-page.tsx'
 import { WallScreen } from '#components/board/wall/projector-screen.tsx'
-import { SiteShell } from '#components/layout/site-shell.tsx'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
-import { currentActor, currentTheme } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getNextEventSlugAndTime } from '#lib/notes/emails/email-requests'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 import '../../../../../../components/board/wall/screen.css'
 
@@ -28,12 +25,8 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   const event = await getEvent(visitor, asked)
   if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.wallScreen(event.slug), { table }))
   const board = event ? await getBoard({ sessionId: null, guest: null }, event.id) : null
-  if (!event || !board?.ok)
-    return (
-      <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
-        {notFoundPage(t('We can’t find that board. Its event may have moved.'))}
-      </SiteShell>
-    )
+  if (!event || !board?.ok) return missingBoardPage()
+
   const {
     me: _me,
     kind: _kind,

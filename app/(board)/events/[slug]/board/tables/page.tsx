@@ -1,19 +1,18 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { notFoundPage } from '#app/guard'
+import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board-page.tsx'
+import { CurrentSiteShell } from '#app/current-site-shell.tsx'
 import { TableCards } from '#components/board/tables/table-cards.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { SiteShell } from '#components/layout/site-shell.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { readClaim } from '#lib/board/context/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
-import { currentActor, currentCookies, currentTheme } from '#lib/http/current-request'
+import { currentActor, currentCookies } from '#lib/http/current-request'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 import '../../../../../../components/board/tables/table-cards.css'
 
@@ -26,13 +25,11 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
   const event = await getEvent(actor, slug)
   if (event && event.slug !== slug) redirect(paths.tableCards(event.slug))
   const board = event && (await getBoard(await readClaim(await currentCookies(), event.id), event.id))
-  const shell = { actor, site: await currentSite(), theme: await currentTheme() }
-  if (!event || !board?.ok)
-    return <SiteShell {...shell}>{notFoundPage(t('We can’t find that board. Its event may have moved.'))}</SiteShell>
+  if (!event || !board?.ok) return missingBoardPage()
 
   const { tables, tableNames, joinCode, me } = board.value
   return (
-    <SiteShell {...shell}>
+    <CurrentSiteShell>
       <Page>
         <div className="mb-8 print:hidden">
           <PageHeader
@@ -56,6 +53,6 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
           />
         ) : null}
       </Page>
-    </SiteShell>
+    </CurrentSiteShell>
   )
 }

@@ -1,0 +1,13 @@
+import type { ReactNode } from 'react'
+import { SiteShell } from '#components/layout/site-shell.tsx'
+import { currentActor, currentTheme } from '#lib/http/current-request'
+import { currentSite } from '#lib/site/cached-settings'
+
+/** The site's header and footer around a page, for whoever makes this request. */
+export async function CurrentSiteShell({ children }: { children: ReactNode }): Promise<ReactNode> {
+  return (
+    <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
+      {children}
+    </SiteShell>
+  )
+}
