@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -12,6 +13,8 @@ import { t } from '#lib/translation/t'
 /** Subscribes to emails about future events. A plain form, which works without JavaScript. */
 export function SubscribeForm({ source, draft = null }: { source: FormSource; draft?: Draft | null }): ReactNode {
   const scope = `subscribe-${source}`
+  const field = draftFieldOf(draft, scope)
+
   return (
     <form method="post" action={paths.api.subscriptions()} className="subscribe-form grid max-w-[30rem] gap-3">
       <FormErrors failure={draft?.failure} scope={scope} />
@@ -19,15 +22,12 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
       <div className="flex flex-wrap items-end gap-3">
         <div className="min-w-0 flex-[1_1_14rem]">
           <TextInput
-            scope={scope}
-            name="email"
+            {...field('email')}
             type="email"
             label={t('Invite me to future events')}
             placeholder={t('you@example.org')}
             autoComplete="email"
             required
-            defaultValue={draft?.values.email}
-            errors={draft?.failure.fields?.email}
           />
         </div>
         <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>{t('Invite me')}</SubmitButton>

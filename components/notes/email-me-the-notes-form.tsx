@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -24,6 +25,8 @@ type Props = {
 
 /** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
 export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox }: Props): ReactNode {
+  const field = draftFieldOf(draft, scope)
+
   return (
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (
@@ -34,15 +37,13 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
         <form method="post" action={paths.api.notesRequests(slug)} className="grid gap-3">
           <FormErrors failure={draft?.failure} scope={scope} />
           <TextInput
-            scope={scope}
-            name="email"
+            {...field('email')}
             type="email"
             label={t('Your email address')}
             placeholder={t('you@example.org')}
             autoComplete="email"
             required
             defaultValue={draft?.values.email ?? email}
-            errors={draft?.failure.fields?.email}
           />
           <Checkbox
             scope={scope}

@@ -5,6 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warning.tsx'
 import { SignInProviderButtons } from '#components/people/sign-in-provider-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -24,6 +25,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   const suggests = target?.split('?')[0] === paths.suggest()
   const why = t('Sign in to suggest a link, so that the organizers know who it’s from.')
   const how = t('No password. We’ll email you a link and a code.')
+  const field = draftFieldOf(draft)
   return (
     <Page width="narrow">
       <PageHeader title={t('Sign in')} lead={suggests ? `${why} ${how}` : how} />
@@ -32,15 +34,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="to" value={target ?? ''} />
-          <TextInput
-            name="email"
-            type="email"
-            label={t('Email')}
-            autoComplete="email"
-            required
-            defaultValue={draft?.values.email}
-            errors={draft?.failure.fields?.email}
-          />
+          <TextInput {...field('email')} type="email" label={t('Email')} autoComplete="email" required />
           <SubmitButton wide>{t('Email me a link')}</SubmitButton>
           <p className="text-fine text-muted">{t('New here? The same email creates your account.')}</p>
         </form>

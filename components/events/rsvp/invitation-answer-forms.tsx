@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -28,21 +29,12 @@ export function InvitationAnswerForms(props: Props): ReactNode {
 
 function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   const { event, name, named, forwarded } = invitation
+  const field = draftFieldOf(draft, 'rsvp')
 
   return (
     <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
       <TimeZoneField />
-      {name || forwarded ? null : (
-        <TextInput
-          scope="rsvp"
-          name="name"
-          label={t('Your name')}
-          autoComplete="name"
-          required
-          defaultValue={draft?.values.name}
-          errors={draft?.failure.fields?.name}
-        />
-      )}
+      {name || forwarded ? null : <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />}
       <ExtraRsvpFields event={event} draft={draft} />
       <ShowNameFields choice={{ named, alwaysNamed: null }} draft={draft} />
       <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
@@ -65,15 +57,9 @@ function DeclineForm({ token, invitation: { event } }: Props): ReactNode {
   )
 }
 
-function UndoDeclineForm({
-  token,
-  getsNotes,
-  hasRole,
-}: {
-  token: string
-  getsNotes: boolean
-  hasRole: boolean
-}): ReactNode {
+type UndoDeclineProps = { token: string; getsNotes: boolean; hasRole: boolean }
+
+function UndoDeclineForm({ token, getsNotes, hasRole }: UndoDeclineProps): ReactNode {
   return (
     <form method="post" action={paths.api.declineInvitation(token)} className="grid gap-4">
       <input type="hidden" name="action" value="undo" />

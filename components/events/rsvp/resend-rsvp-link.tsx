@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -17,6 +18,8 @@ type Props = {
 /** A form that emails guests their RSVP link again. Works without JavaScript. */
 export function ResendRsvpLink({ slug, draft, known, open }: Props): ReactNode {
   const scope = 'again'
+  const field = draftFieldOf(draft, scope)
+
   return (
     <details className="fold mt-5" open={open || draft !== null}>
       <summary>{known ? t('Can’t find the email?') : t('Already have an RSVP?')}</summary>
@@ -28,16 +31,7 @@ export function ResendRsvpLink({ slug, draft, known, open }: Props): ReactNode {
         <p>{t('We’ll email you the link again, to join, or to change or cancel your RSVP.')}</p>
         <FormErrors failure={draft?.failure} scope={scope} />
         {known ? null : (
-          <TextInput
-            scope={scope}
-            name="email"
-            type="email"
-            label={t('The address you used')}
-            autoComplete="email"
-            required
-            defaultValue={draft?.values.email}
-            errors={draft?.failure.fields?.email}
-          />
+          <TextInput {...field('email')} type="email" label={t('The address you used')} autoComplete="email" required />
         )}
         <SubmitButton variant="secondary" wide>
           {t('Email me the link')}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -13,42 +14,22 @@ type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
 
 /** The RSVP form for visitors, who confirm by email. Works without JavaScript. */
 export function RsvpForm({ event, board, draft }: Props): ReactNode {
-  const fields = draft?.failure.fields
+  const field = draftFieldOf(draft, 'rsvp')
 
   return (
     <form method="post" action={paths.api.rsvps(event.slug)} className="@container grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
       <div className="grid items-start gap-4 @md:grid-cols-2">
-        <TextInput
-          scope="rsvp"
-          name="name"
-          label={t('Your name')}
-          autoComplete="name"
-          required
-          defaultValue={draft?.values.name}
-          errors={fields?.name}
-        />
-        <TextInput
-          scope="rsvp"
-          name="email"
-          type="email"
-          label={t('Email')}
-          autoComplete="email"
-          required
-          defaultValue={draft?.values.email}
-          errors={fields?.email}
-        />
+        <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />
+        <TextInput {...field('email')} type="email" label={t('Email')} autoComplete="email" required />
       </div>
       <ExtraRsvpFields event={event} draft={draft} />
       {board?.stage === 'closed' ? null : (
         <TextInput
-          scope="rsvp"
-          name="topic"
+          {...field('topic')}
           label={t('What should we talk about?')}
           optional
           hint={t('We’ll add it to the board, with your name unless the board hides names.')}
-          defaultValue={draft?.values.topic}
-          errors={fields?.topic}
         />
       )}
       <Checkbox

@@ -1,21 +1,16 @@
 import type { ReactNode } from 'react'
+import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
-import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-type Draft = { values: Record<string, string>; failure: Failure } | null
-
 /** The form to report an incident to the organizers. It can be sent anonymously. Works without JavaScript. */
-export function IncidentReportForm({ draft }: { draft: Draft }): ReactNode {
-  const field = (name: string) => ({
-    scope: 'report',
-    name,
-    defaultValue: draft?.values[name],
-    errors: draft?.failure.fields?.[name],
-  })
+export function IncidentReportForm({ draft }: { draft: Draft | null }): ReactNode {
+  const field = draftFieldOf(draft, 'report')
+
   return (
     <form method="post" action={paths.api.reports()} className="grid gap-5">
       <FormErrors failure={draft?.failure} scope="report" />
