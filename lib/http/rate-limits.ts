@@ -1,5 +1,6 @@
 import type pg from 'pg'
 import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
+import type { Actor } from '#lib/auth/actor'
 import { signWithSiteKey } from '#lib/auth/site-key'
 import { newPool } from '#lib/db/connection'
 import { poolSizesOf } from '#lib/db/pool-sizes'
@@ -158,8 +159,8 @@ export function limitUploads(personId: string): Promise<Result<null>> {
 }
 
 /** Limits how often one person can download exports, which are expensive to build. */
-export function limitDataExports(personId: string): Promise<Result<null>> {
-  return consumeRateLimitById('copy', personId)
+export async function limitDataExports(actor: Actor): Promise<Result<null>> {
+  return actor.kind === 'member' ? consumeRateLimitById('copy', actor.id) : ok(null)
 }
 
 export function limitExternalFetches(personId: string): Promise<Result<null>> {

@@ -2,15 +2,11 @@ import { linkPreviewResponse } from '#app/link-preview-response'
 import { sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/pages/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
+import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { getSite } from '#lib/site/queries'
 
 /** The site's link preview image: its name, the next event, and the number of guests. */
-export async function GET(request: Request): Promise<Response> {
-  try {
-    const next = await getNextEvent(visitor)
-    return await linkPreviewResponse(request, sitePreviewContent(await getSite(visitor), next), next)
-  } catch (error) {
-    return unexpectedErrorResponse(error)
-  }
-}
+export const GET = handleErrors(async (request: Request) => {
+  const next = await getNextEvent(visitor)
+  return linkPreviewResponse(request, sitePreviewContent(await getSite(visitor), next), next)
+})

@@ -1,5 +1,6 @@
 import { exportSubscribers } from '#lib/export/api'
 import { getSubscribersCsv } from '#lib/export/queries'
+import { downloadResponse } from '#lib/http/download-response'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports, limitEmailRequests } from '#lib/http/rate-limits'
@@ -25,14 +26,9 @@ export const POST = handleForm(
 
 /** All subscribers as a CSV file, for organizers. */
 export const GET = handle(exportSubscribers, async ({ actor }) => {
-  const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
+  const limited = await limitDataExports(actor)
   if (!limited.ok) return limited
   const file = await getSubscribersCsv(actor)
   if (!file.ok) return file
-  const headers = {
-    'content-type': 'text/csv; charset=utf-8',
-    'content-disposition': 'attachment; filename="subscribers.csv"',
-    'cache-control': 'no-store',
-  }
-  return new Response(file.value, { headers })
+  return downloadResponse('subscribers.csv', 'text/csv; charset=utf-8', file.value)
 })

@@ -2,22 +2,18 @@ import { linkPreviewResponse } from '#app/link-preview-response'
 import { eventPreviewContent, sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/pages/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
+import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { getSite } from '#lib/site/queries'
 
 /** A picture to embed in a README. It shows the next event or, if none is planned, the site's preview. */
-export async function GET(request: Request): Promise<Response> {
-  try {
-    const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
-    const answer = await linkPreviewResponse(
-      request,
-      next ? eventPreviewContent(next, site, false) : sitePreviewContent(site, null),
-      next,
-    )
-    // GitHub's image proxy refetches a picture only if it is sent with `no-cache`. The ETag keeps that cheap.
-    if (answer.headers.has('etag')) answer.headers.set('cache-control', 'no-cache')
-    return answer
-  } catch (error) {
-    return unexpectedErrorResponse(error)
-  }
-}
+export const GET = handleErrors(async (request: Request) => {
+  const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
+  const answer = await linkPreviewResponse(
+    request,
+    next ? eventPreviewContent(next, site, false) : sitePreviewContent(site, null),
+    next,
+  )
+  // GitHub's image proxy refetches a picture only if it is sent with `no-cache`. The ETag keeps that cheap.
+  if (answer.headers.has('etag')) answer.headers.set('cache-control', 'no-cache')
+  return answer
+})

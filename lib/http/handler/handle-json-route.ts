@@ -126,6 +126,11 @@ export function unexpectedErrorResponse(error: unknown): Response {
   return new Response(body, { status: 500, headers: { 'content-type': problemType } })
 }
 
+/** Wraps a route outside /api, so that it answers an exception as the API does. */
+export function handleErrors<Args extends unknown[]>(route: (...args: Args) => Promise<Response>): typeof route {
+  return (...args) => route(...args).catch(unexpectedErrorResponse)
+}
+
 /**
  * Wraps every JSON route under /api (rule 12): checks origin, parameters and query, finds the actor, checks the body's size
  * and schema, turns a Result into JSON or problem+json (a page for browsers), and logs exceptions. The operation comes

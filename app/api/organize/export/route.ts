@@ -2,11 +2,10 @@ import { exportCommunity } from '#lib/export/api'
 import { exportAsZip } from '#lib/export/community/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
-import { ok } from '#lib/result'
 
 /** The whole community as a ZIP file, for organizers. */
 export const GET = handle(exportCommunity, async ({ actor }) => {
-  const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
+  const limited = await limitDataExports(actor)
   if (!limited.ok) return limited
   const file = await exportAsZip(actor)
   if (!file.ok) return file

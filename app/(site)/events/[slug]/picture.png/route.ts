@@ -3,22 +3,18 @@ import { eventPreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/pages/queries'
 import { isPast } from '#lib/events/view'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
+import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { pictureNotFound } from '#lib/images/link-preview'
 import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
-export async function GET(request: Request, { params }: Context): Promise<Response> {
-  try {
-    const parsed = slugParams.safeParse(await params)
-    const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
-    if (!event) return pictureNotFound()
-    const facts = eventPreviewContent(event, await getSite(visitor), isPast(event, new Date()))
-    // LinkedIn never updates the picture in a post, so leave out the seat count, which would become outdated.
-    return await linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
-  } catch (error) {
-    return unexpectedErrorResponse(error)
-  }
-}
+export const GET = handleErrors(async (request: Request, { params }: Context) => {
+  const parsed = slugParams.safeParse(await params)
+  const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
+  if (!event) return pictureNotFound()
+  const facts = eventPreviewContent(event, await getSite(visitor), isPast(event, new Date()))
+  // LinkedIn never updates the picture in a post, so leave out the seat count, which would become outdated.
+  return linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
+})

@@ -1,6 +1,7 @@
 import { readClaim } from '#lib/board/context/guest-cookie'
 import { exportBoard } from '#lib/export/api'
 import { getBoardExportFile } from '#lib/export/queries'
+import { downloadResponse } from '#lib/http/download-response'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** Downloads the board as a file, with only what the caller may see. */
@@ -9,10 +10,5 @@ export const GET = handle(exportBoard, async ({ request, params: { boardId }, qu
   const file = await getBoardExportFile(claim, boardId, query.format)
   if (!file.ok) return file
   const { name, type, text } = file.value
-  const headers = {
-    'content-type': type,
-    'content-disposition': `attachment; filename="${name}"`,
-    'cache-control': 'no-store',
-  }
-  return new Response(text, { headers })
+  return downloadResponse(name, type, text)
 })

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board-page.tsx'
+import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board.tsx'
 import { WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board-page.tsx'
+import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board.tsx'
 import { CurrentSiteShell } from '#app/current-site-shell.tsx'
 import { TableCards } from '#components/board/tables/table-cards.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
