@@ -4,6 +4,7 @@ import { buttonClass } from '#components/ui/button-class.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import type { JoinOption } from '#lib/events/meeting-links/api'
 import { isFull } from '#lib/events/seats-and-waitlist/view'
 import type { EventPageView } from '#lib/events/view'
@@ -11,7 +12,6 @@ import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 import { StartsIn } from './countdown.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
-import { OnlineJoinDetails } from './location-and-directions.tsx'
 import { RefreshAtStartAndEnd } from './refresh-at-start-and-end.tsx'
 
 type Props = {
@@ -70,7 +70,7 @@ function JoinButton({ event, option, boardPath }: Required<Props> & { option: Jo
       ) : (
         <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} />
       )}
-      {option.kind === 'personal-link' && option.details ? <OnlineJoinDetails text={option.details} /> : null}
+      {option.kind === 'personal-link' && option.details ? <UserText text={option.details} /> : null}
       <p className="text-fine text-muted">
         {tRich('The call opens in a new tab, and <link>the board</link> in this one.', {
           link: <a href={boardPath} className="text-link" />,

@@ -3,6 +3,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import { joinBarrierMessages } from '#lib/events/meeting-links/api'
 import type { JoinView } from '#lib/events/meeting-links/meeting-links'
 import { paths } from '#lib/paths'
@@ -12,7 +13,6 @@ import { AutoRefresh } from './auto-refresh.tsx'
 import { StartsIn } from './countdown.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { JoinCallForm } from './join-call.tsx'
-import { OnlineJoinDetails } from './location-and-directions.tsx'
 
 type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined; children: ReactNode }
 
@@ -24,7 +24,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
     return (
       <Card as="section" className="grid gap-5">
         <Notice title={t('This event has no link to join.')}>
-          <OnlineJoinDetails text={details} />
+          <UserText text={details} />
         </Notice>
         <AutoRefresh href={paths.join(token)} wait={0} />
       </Card>
@@ -51,7 +51,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
             )
           : t('This event is over. If people are still talking, you can join.')}
       </p>
-      {details ? <OnlineJoinDetails text={details} /> : null}
+      {details ? <UserText text={details} /> : null}
       <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} />
       {/* These appear once scripts have loaded, and must not move Join away from the pointer. */}
       {children}

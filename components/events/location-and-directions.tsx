@@ -1,11 +1,11 @@
 import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import type { EventMode } from '#lib/events/schema'
 import { type EventAccess, mapUrl } from '#lib/events/venue/api'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { JoinCallLink } from './join-call.tsx'
 import { placeParts } from './place-name.ts'
 import { UploadedPicture } from './uploaded-picture.tsx'
@@ -40,22 +40,9 @@ export function LocationRow({ event: { mode, place }, past = false, hint = '', m
 export function Directions({ text, photo }: { text: string; photo: PictureView | null }): ReactNode {
   return (
     <div className="grid gap-4">
-      {text ? (
-        <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
-          {text}
-        </p>
-      ) : null}
+      {text ? <UserText text={text} /> : null}
       {photo ? <UploadedPicture picture={photo} tallest={14} lazy /> : null}
     </div>
-  )
-}
-
-/** Extra details for joining online, such as a passcode. */
-export function OnlineJoinDetails({ text }: { text: string }): ReactNode {
-  return (
-    <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
-      {text}
-    </p>
   )
 }
 
@@ -79,7 +66,7 @@ export function guestAccessRowsOf(access: EventAccess | null, slug: string): { l
           },
         ]
       : []),
-    ...(joinDetails ? [{ label: t('How to join'), value: <OnlineJoinDetails text={joinDetails} /> }] : []),
+    ...(joinDetails ? [{ label: t('How to join'), value: <UserText text={joinDetails} /> }] : []),
     ...(doorCode ? [{ label: t('Door code'), value: <strong className="wrap-anywhere">{doorCode}</strong> }] : []),
   ]
 }

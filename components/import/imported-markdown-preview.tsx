@@ -1,12 +1,7 @@
-import type { ComponentProps, ReactNode } from 'react'
-import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
+import type { ReactNode } from 'react'
+import { Markdown, NewTabLink } from '#components/ui/markdown.tsx'
 import type { ReportText } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
-
-/** Links open in a new tab, so that the preview stays open. */
-function NewTabLink(props: ComponentProps<'a'>): ReactNode {
-  return <MarkdownLink {...props} target="_blank" />
-}
 
 /** Renders one Markdown text of an imported item as the site will show it. */
 export default function ImportedMarkdownPreview({ text: { label, markdown, kind } }: { text: ReportText }): ReactNode {

@@ -22,6 +22,11 @@ export function MarkdownLink({ href = '', children, ...rest }: ComponentProps<'a
   )
 }
 
+/** For Markdown on a page that should stay open, such as a board or an import's preview. */
+export function NewTabLink(props: ComponentProps<'a'>): ReactNode {
+  return <MarkdownLink {...props} target="_blank" />
+}
+
 /** A code block that scrolls horizontally if it is too wide. It is focusable, so that keyboard users can scroll it. */
 function ScrollingCode(props: ComponentProps<'pre'>): ReactNode {
   return (

@@ -1,7 +1,7 @@
 'use client'
 
-import { type ComponentProps, type ReactNode, useMemo } from 'react'
-import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
+import { type ReactNode, useMemo } from 'react'
+import { Markdown, NewTabLink } from '#components/ui/markdown.tsx'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Headings in a topic's details are lowered by this many levels, because the topic's title is a level 3 heading. */
@@ -19,9 +19,4 @@ export default function TopicDetailsMarkdown({ details, plain }: { details: stri
       <Markdown tree={rendered.value.tree} shift={headingShift} components={{ a: NewTabLink }} />
     </div>
   )
-}
-
-/** Links open in a new tab, so that the board stays open. */
-function NewTabLink(props: ComponentProps<'a'>): ReactNode {
-  return <MarkdownLink {...props} target="_blank" />
 }

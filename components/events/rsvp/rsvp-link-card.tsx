@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
-import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -10,6 +9,7 @@ import { QrCode } from '#components/ui/qr-code.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import type { JoinOption } from '#lib/events/meeting-links/api'
 import type { RsvpLinkView } from '#lib/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#lib/events/rsvp/view-outcome'
@@ -100,7 +100,7 @@ function EventIsCanceled({ event }: { event: EventPageView }): ReactNode {
   return (
     <>
       <Notice tone="warning" title={t('This event is canceled.')}>
-        {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
+        {event.cancelReason ? <UserText text={event.cancelReason} /> : null}
       </Notice>
       <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
     </>

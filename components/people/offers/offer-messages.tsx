@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = { messages: readonly OfferMessage[]; zone: string; children?: (message: OfferMessage) => ReactNode }
 
@@ -16,9 +16,7 @@ export function OfferMessages({ messages, zone, children }: Props): ReactNode {
           <p className="fact text-muted">
             <bdi>{message.by ?? t('A deleted account')}</bdi>, <Timestamp at={message.at} zone={zone} />
           </p>
-          <p dir={directionOf(message.text)} className="whitespace-pre-line wrap-anywhere">
-            {message.text}
-          </p>
+          <UserText text={message.text} />
           {children?.(message)}
         </li>
       ))}

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { BoardLink } from '#components/events/board-link.tsx'
-import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -17,6 +16,7 @@ import { cx } from '#components/ui/cx.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { UserText } from '#components/ui/user-text.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { callLinkHintForViewer } from '#lib/events/venue/api'
 import { paths } from '#lib/paths'
@@ -61,7 +61,7 @@ export function WhenAndWhere({ page }: PageProp): ReactNode {
 function CanceledNotice({ reason }: { reason: string | null }): ReactNode {
   return (
     <Notice tone="warning" title={t('This event is canceled.')} className="basis-full">
-      {reason ? <CancelReason text={reason} /> : null}
+      {reason ? <UserText text={reason} /> : null}
     </Notice>
   )
 }

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { directionOf } from '#lib/unicode'
 
-export function CancelReason({ text }: { text: string }): ReactNode {
+/** A plain text that someone typed, with its line breaks and in its own direction. */
+export function UserText({ text }: { text: string }): ReactNode {
   return (
     <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
       {text}
