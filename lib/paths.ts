@@ -86,7 +86,6 @@ export const paths = {
   conduct: () => '/conduct',
   reportSent: () => '/conduct?sent=1#report',
   privacy: () => '/privacy',
-  imprint: () => '/privacy#imprint',
   notesPicture: (slug: string) => `/notes/${encodePart(slug)}/picture.png`,
   resources: (kind?: string, list: LibraryListQuery = {}) => `/resources${libraryQuery({ ...list, kind })}`,
   tags: (page = 1) => `/tags${queryString({ page })}`,

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { cx } from '#components/ui/cx.ts'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
 type Props = {
@@ -8,11 +7,10 @@ type Props = {
   tallest?: number
   /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
-  className?: string
 }
 
 /** An uploaded picture, uncropped. Its space is reserved while it loads. */
-export function UploadedPicture({ picture, tallest = 26, lazy = false, className }: Props): ReactNode {
+export function UploadedPicture({ picture, tallest = 26, lazy = false }: Props): ReactNode {
   const { url, alt, width, height } = picture
   const widest = `${((tallest * width) / height).toFixed(2)}rem`
   return (
@@ -26,7 +24,7 @@ export function UploadedPicture({ picture, tallest = 26, lazy = false, className
       height={height}
       loading={lazy ? 'lazy' : 'eager'}
       decoding="async"
-      className={cx('uploaded-picture', className)}
+      className="uploaded-picture"
       style={{ width: `min(100%, ${widest}, ${width}px)`, aspectRatio: `${width} / ${height}` }}
     />
   )

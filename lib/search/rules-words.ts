@@ -48,8 +48,8 @@ export function wordsOf(text: string): string[] {
 }
 
 /** A `tsquery` for any of these words. They must have no quotes or backslashes (see `normalizeSearchText`): nothing is escaped. */
-export function anyWordQuery(words: readonly string[], end = ''): string {
-  return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
+export function anyWordQuery(words: readonly string[]): string {
+  return `(${words.map((word) => `'${word}'`).join(' | ')})`
 }
 
 const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')

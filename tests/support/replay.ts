@@ -1,6 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/board-events'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
+import { withEmptyTexts } from './logged-events.ts'
 
 /** An accepted command in the log. `at` is the board's `lastAt` after it. */
 export type LogRow = { at: Instant; events: readonly LoggedEvent[] }

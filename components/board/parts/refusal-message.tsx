@@ -6,11 +6,11 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 
 /** Shows why the last command from the UI element with the key `place` was refused. `LiveRegion` announces the text. */
-export function RefusalMessage({ place, id }: { place: string; id?: string }): ReactNode {
+export function RefusalMessage({ place }: { place: string }): ReactNode {
   const refusal = useBoard((state) => state.refusals[place])
   if (!refusal) return null
   return (
-    <p id={id} className="refusal">
+    <p className="refusal">
       <Icon of={TriangleAlert} />
       <span>{refusal.message}</span>
     </p>

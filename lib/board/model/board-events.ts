@@ -120,14 +120,7 @@ type WithoutTexts<E> = E extends unknown ? Omit<E, TextField> : never
 export type LoggedEvent = WithoutTexts<BoardEvent>
 
 export function withoutNamesAndTexts(event: BoardEvent): LoggedEvent {
-  const whole = { ...EMPTY_TEXTS, browser: null, ...event }
+  const whole = { name: '', title: '', details: '', text: '', browser: null, ...event }
   const { name: _name, title: _title, details: _details, text: _text, browser: _browser, ...rest } = whole
   return rest as LoggedEvent
 }
-
-/** Restores a logged event for `evolve`, with empty names and texts. */
-export function withEmptyTexts(event: LoggedEvent): BoardEvent {
-  return { ...EMPTY_TEXTS, ...event } as BoardEvent
-}
-
-const EMPTY_TEXTS = { name: '', title: '', details: '', text: '' }

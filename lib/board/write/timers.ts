@@ -2,7 +2,7 @@ import { signWithSiteKey } from '#lib/auth/site-key'
 import { serverNow } from '#lib/board/context/server-time'
 import { hasPublicEarlyVotes } from '#lib/board/decide/hidden-votes'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
-import { type NextTimer, nextTimer, nextTimers, type TimerState } from '#lib/board/view/next-timer'
+import { type NextTimer, nextTimer, nextTimers } from '#lib/board/view/next-timer'
 import { log } from '#lib/log'
 import type { Result } from '#lib/result'
 import type { DueCommand } from './board-change-request.ts'
@@ -16,15 +16,10 @@ const longestWaitMs = 2 ** 31 - 1
 export type ScheduledCommand = { at: Instant; command: DueCommand }
 
 /**
- * The board's next timer command. Its id is a hash of the timer, so that it runs once even if several processes send
- * it. The hash is keyed with the site's secret, so that no client can predict the id and use it first.
+ * A timer's command. Its id is a hash of the timer, so that it runs once even if several processes send it. The hash is
+ * keyed with the site's secret, so that no client can predict the id and use it first.
  */
-export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {
-  const due = nextTimer(board)
-  return due && timerCommandOf(boardId, due)
-}
-
-function timerCommandOf(boardId: Id, due: NextTimer): ScheduledCommand {
+export function timerCommandOf(boardId: Id, due: NextTimer): ScheduledCommand {
   const { at } = due
   const id = deterministicId(due.type, boardId, due.type === 'time-up' ? due.timeboxId : due.roundId, at)
   switch (due.type) {

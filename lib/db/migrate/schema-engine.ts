@@ -10,17 +10,13 @@ export type SchemaEngine = bindings.SchemaEngine
 
 export const emptySchemaFilter: bindings.SchemaFilter = { externalTables: [], externalEnums: [] }
 
-/** Runs the work with Prisma's schema engine. `files` is the schema as [name, content] pairs, if the work needs it. */
-export async function withSchemaEngine<T>(
-  databaseUrl: string,
-  work: (engine: SchemaEngine) => Promise<T>,
-  files?: [string, string][],
-): Promise<T> {
+/** Runs the work with Prisma's schema engine. */
+export async function withSchemaEngine<T>(databaseUrl: string, work: (engine: SchemaEngine) => Promise<T>): Promise<T> {
   await loadEngineOnce()
   const adapter = schemaAdapter(databaseUrl)
   try {
     const engine = await bindings.SchemaEngine.new(
-      { datamodels: files },
+      { datamodels: undefined },
       () => undefined,
       bindMigrationAwareSqlAdapterFactory(adapter),
     )

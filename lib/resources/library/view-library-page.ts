@@ -1,5 +1,6 @@
-import type { Element, ElementContent, Root, RootContent } from 'hast'
+import type { Element, Root } from 'hast'
 import { perLanguage } from '#lib/language'
+import { textOf } from '#lib/markdown/excerpt'
 import { t } from '#lib/translation/t'
 
 /** The kinds of library pages (entries). The community writes these itself, while resources were made elsewhere. */
@@ -57,11 +58,6 @@ export type EntryForEditor = EntryItem & {
 
 export function isEntryKind(text: string): text is EntryKind {
   return Object.hasOwn(entryKinds(), text)
-}
-
-function textOf(node: RootContent | ElementContent): string {
-  if (node.type === 'text') return node.value
-  return 'children' in node ? node.children.map(textOf).join('') : ''
 }
 
 /** The number of words in a text. In scripts without spaces, a character counts as half a word. */

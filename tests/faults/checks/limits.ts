@@ -1,9 +1,9 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { withEmptyTexts } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
 import { BOARD_LIMITS, boardSizeOf, participantLimitsOf } from '#lib/board/rules/limits'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
+import { withEmptyTexts } from '#tests/support/logged-events'
 
 /** A person who joined as a guest and later signed in. */
 type Both = Pick<Person, 'guestId' | 'personId'>

@@ -1,10 +1,11 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/board-events'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
+import { withEmptyTexts } from '#tests/support/logged-events'
 
 /**
  * Replays the log and checks the tables at every version: a topic runs at one table, once; a timer opens one thumb vote,

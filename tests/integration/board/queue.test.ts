@@ -6,7 +6,6 @@ import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
 import type { BoardRequest } from '#lib/board/write/board-change-request'
 import { BoardQueues, boardQueues } from '#lib/board/write/command-queue'
 import { runCommandBatch } from '#lib/board/write/run-batch'
-import { nextScheduledCommand } from '#lib/board/write/timers'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {
@@ -23,6 +22,7 @@ import {
   stranger,
 } from '#tests/support/board'
 import { replay, withoutWords } from '#tests/support/replay'
+import { nextScheduledCommand } from '#tests/support/timers'
 
 const found = async (boardId: string): Promise<StoredBoard> => {
   const there = await readBoard(db(), boardId)

@@ -4,9 +4,10 @@ import type { Board, ThumbValue } from '#lib/board/model/state'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/command-queue'
-import { nextScheduledCommand, scheduleNextTimer } from '#lib/board/write/timers'
+import { scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, aTopic, codeOf, endTimebox, run, stranger } from '#tests/support/board'
+import { nextScheduledCommand } from '#tests/support/timers'
 
 const boardOf = async (boardId: string): Promise<Board> => {
   const found = await readBoard(db(), boardId)

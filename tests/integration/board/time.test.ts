@@ -7,10 +7,11 @@ import { getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/command-queue'
 import { presenceTracker } from '#lib/board/write/presence-tracker'
-import { nextScheduledCommand, scheduleNextTimer } from '#lib/board/write/timers'
+import { scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { accepted, aDiscussion, aGuest, codeOf, endTimebox, run, stranger } from '#tests/support/board'
 import { forgetClockMeasurement } from '#tests/support/server-clock'
+import { nextScheduledCommand } from '#tests/support/timers'
 
 const boardOf = async (boardId: string): Promise<Board> => {
   const found = await readBoard(db(), boardId)

@@ -1,0 +1,8 @@
+import type { BoardEvent, LoggedEvent } from '#lib/board/model/board-events'
+
+const emptyTexts = { name: '', title: '', details: '', text: '' }
+
+/** Restores a logged event for `evolve`, with empty names and texts. */
+export function withEmptyTexts(event: LoggedEvent): BoardEvent {
+  return { ...emptyTexts, ...event } as BoardEvent
+}

@@ -1,0 +1,9 @@
+import type { Id } from '#lib/board/model/state'
+import { nextTimer, type TimerState } from '#lib/board/view/next-timer'
+import { type ScheduledCommand, timerCommandOf } from '#lib/board/write/timers'
+
+/** The command that the server sends at the board's next timer. */
+export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {
+  const due = nextTimer(board)
+  return due && timerCommandOf(boardId, due)
+}
