@@ -5,6 +5,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
+import type { EventStatus } from './rules-status.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { eventView, publicEvent } from './schema-event-view.ts'
 
@@ -104,13 +105,16 @@ export function formatPastPlace({ mode, place }: { mode: EventMode; place: strin
 }
 
 /** Says that the link to an upcoming event's call comes by email; empty if none comes. Pass `going` for a guest with a seat. */
-export function callLinkHint({ mode, status }: { mode: EventMode; status: string }, going: boolean): string {
+export function callLinkHint({ mode, status }: { mode: EventMode; status: EventStatus }, going: boolean): string {
   if (mode === 'in-person' || status === 'cancelled') return ''
   return going ? t('The link comes by email.') : t('We’ll email you the link.')
 }
 
 /** Where an event takes place, as text. It never has the link to the call. */
-export function placeLabel(event: { mode: EventMode; place: string | null; status: string }, past: boolean): string {
+export function placeLabel(
+  event: { mode: EventMode; place: string | null; status: EventStatus },
+  past: boolean,
+): string {
   return past
     ? formatPastPlace(event)
     : [formatShortPlace(event), callLinkHint(event, false)].filter(Boolean).join('. ')

@@ -10,6 +10,7 @@ export type Tasks = {
   'event-put-off': { eventId: string }
   /** The guest behind this participant has canceled before the start. */
   'guest-withdrew': { boardId: string; participantId: string; at: string }
+  /** A member's new name changes no board, so no board would queue `board-changed`. */
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }
   'announce-event': { eventId: string }

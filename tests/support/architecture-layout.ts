@@ -117,8 +117,8 @@ export const kernelLike =
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
 
 /**
- * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt`, and for reading guests'
- * names.
+ * Files that are exempt from a check: for raw HTML (escaped JSON-LD), for comparing `endsAt` or an event's status, and for
+ * reading guests' names.
  */
 export const exemptFiles = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
@@ -127,6 +127,19 @@ export const exemptFiles = {
     'lib/events/rules-event-row.ts',
     'lib/events/changes/rules-reschedule-and-cancel.ts',
     'lib/import/content/fit-to-site-limits.ts',
+  ],
+  /** These files and folders set an event's status or show it in words, so they may compare it. Their queries may not. */
+  eventStatusChanges: [
+    'lib/events/changes/',
+    'lib/events/edit/commands.ts',
+    'lib/events/series/commands.ts',
+    'lib/events/series/commands-end.ts',
+    'lib/import/content/',
+    'components/events/overview/',
+    'components/events/past-events.tsx',
+    'components/events/rsvp/rsvp-card.tsx',
+    'components/events/series/publish-drafts-notice.tsx',
+    'app/organize/events/',
   ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.

@@ -36,6 +36,7 @@ const sanitizeName = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200
 /**
  * Resolves each `[[link]]` to the target saved for it in the text `source`, and fixes links to headings. Broken links
  * become plain text, or are marked if `markBroken` is set. Only public items are targets, even for organizers.
+ * Always pass the `source` of a stored text, also in emails: without it, links are resolved by name.
  */
 export async function resolveLinks(
   _actor: Actor,
@@ -126,7 +127,7 @@ export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBo
 async function readNextEventAcceptingTopics(tx: Tx): Promise<NextBoard | null> {
   const [next] = await tx.$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
-     WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
+     WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND (b."id" IS NULL OR (b."proposing" AND b."phase" IN ('collecting', 'voting')))
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return next ?? null
