@@ -6,6 +6,7 @@ import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { removeWithRowsOfSpeaker } from '#lib/events/roles/commands-with'
 import { newId } from '#lib/ids'
+import { noSuchPerson } from '#lib/people/person/rules'
 import { lockPerson, setNameHidden } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -29,7 +30,7 @@ export async function setNameHiddenOnAllBoards(
     await recordAuditEntry(tx, actor, { act, subject: 'person', subjectId: personId })
     return true
   })
-  if (!exists) return fail('not-found', 'no-such-person', t('We can’t find that person.'))
+  if (!exists) return noSuchPerson()
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await findBoardIdsByNameVisibility(db(), personId, !hidden))
     await transaction(async (tx) => {

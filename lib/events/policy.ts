@@ -1,9 +1,13 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { organizersOnly } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type EventStatus, isPublicEvent } from './rules-status.ts'
 
 export function mayEditEvents(actor: Actor): boolean {
   return isOrganizer(actor)
 }
+
+export const eventEditRefusal = () => organizersOnly(t('Only organizers can manage events.'))
 
 /** Organizers see the guest list; the event's moderators do once it is published. */
 export function maySeeGuests(actor: Actor, event: { status: EventStatus; moderatorIds: readonly string[] }): boolean {

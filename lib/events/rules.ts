@@ -17,10 +17,13 @@ export function noSuchSeries(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-series', t('We can’t find that series.'))
 }
 
+export const eventIsCanceled = () => fail('conflict', 'event-cancelled', t('This event was canceled.'))
+export const eventIsOver = () => fail('conflict', 'event-over', t('This event is over.'))
+
 export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<null> {
   if (!isPublicEvent(event)) return noSuchEvent()
-  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
-  if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
+  if (event.status === 'cancelled') return eventIsCanceled()
+  if (now >= event.overAt) return eventIsOver()
   return ok(null)
 }
 

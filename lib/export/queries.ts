@@ -5,11 +5,11 @@ import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
-import { maySeeEmailAddresses } from '#lib/events/policy'
+import { eventEditRefusal, maySeeEmailAddresses } from '#lib/events/policy'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
@@ -72,8 +72,7 @@ export async function getGuestsWorkbook(
 }
 
 async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
-  if (actor.kind === 'member' && !maySeeEmailAddresses(actor))
-    return organizersOnly(t('Only organizers can manage events.'))
+  if (actor.kind === 'member' && !maySeeEmailAddresses(actor)) return eventEditRefusal()
   const all = await getAllGuests(actor, eventId)
   return all.ok ? ok({ ...all.value, walkIns: await getWalkIns(actor, eventId) }) : all
 }

@@ -5,7 +5,7 @@ import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { enqueueMail } from './outbox.ts'
-import { checkMayResend } from './rules.ts'
+import { checkMayResend, noSuchMail } from './rules.ts'
 import * as store from './store.ts'
 import { unsuppressAddress } from './store-suppressed-addresses.ts'
 
@@ -50,9 +50,6 @@ export async function retryMailsAsOrganizer(actor: Actor): Promise<Result<null>>
     return ok(null)
   })
 }
-
-const noSuchMail = () =>
-  fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
 
 /** Sends a test email to the organizer who asks, at most three an hour. Returns its id, to show its status. */
 export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: string }>> {

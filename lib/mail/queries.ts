@@ -2,12 +2,13 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import {
   type DeliveryStatus,
   deliveryStatusOf,
   isResendableKind,
+  noSuchMail,
   type SenderRecord,
   senderAddressOf,
   senderDnsRecords,
@@ -78,8 +79,7 @@ export type MailDelivery = {
 export async function getDeliveryStatus(actor: Actor, id: string): Promise<Result<MailDelivery>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const mail = isId(id) ? await findMail(id) : null
-  if (!mail)
-    return fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
+  if (!mail) return noSuchMail()
   const { kind, recipient, attempts, response, createdAt, sentAt, failedAt, droppedAt } = mail
   const lastError = mail.lastError && translateMailError(mail.lastError, mail)
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt

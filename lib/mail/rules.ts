@@ -5,6 +5,9 @@ import { hasMailTrait } from './rules-kind-traits.ts'
 /** How many emails an address gets under each `MailLimit`. */
 export const maxMailsPerHour = 3
 
+export const noSuchMail = () =>
+  fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
+
 export function isResendableKind(kind: string): boolean {
   return !hasMailTrait(kind, 'never-resent')
 }

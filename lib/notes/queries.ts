@@ -6,6 +6,7 @@ import { countAttendance } from '#lib/events/attendance/store'
 import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { getPicture } from '#lib/events/pictures/queries'
 import { listCovers } from '#lib/events/pictures/store'
+import { noSuchEvent } from '#lib/events/rules'
 import { isPublicEvent } from '#lib/events/rules-status'
 import { isId } from '#lib/ids'
 import { excerptOf } from '#lib/markdown/excerpt'
@@ -17,10 +18,9 @@ import { withHeadingAnchors } from '#lib/notes/topics/view'
 import { paths } from '#lib/paths'
 import { getBacklinks, resolveLinks } from '#lib/resources/mentions/queries'
 import type { Backlinks } from '#lib/resources/mentions/view'
-import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { ok, type Result, signInFirst } from '#lib/result'
 import { convertPictureToPngOrJpeg, type PictureCopy } from '#lib/site/pictures/queries'
 import { storedSlug } from '#lib/slugs'
-import { t } from '#lib/translation/t'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
@@ -90,7 +90,7 @@ async function buildRecapPost({ event, notes }: store.EventWithNotes, came: numb
 export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<NotesForEditor>> {
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readEventWithNotes(db(), { id: eventId }) : null
-  if (!meeting) return fail('not-found', 'no-such-event', t('We can’t find that event.'))
+  if (!meeting) return noSuchEvent()
   const allowed = await checkMayEditNotes(db(), actor, meeting)
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting

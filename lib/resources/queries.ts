@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
-import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
+import { libraryEditRefusal, noSuchEntry } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary, mayReadEntry } from '#lib/resources/library/policy'
 import * as store from '#lib/resources/library/store'
 import * as entries from '#lib/resources/library/store-library-pages'
@@ -9,9 +9,9 @@ import { readAdjacentEntries } from '#lib/resources/library/store-library-pages'
 import type { SavedResource } from '#lib/resources/library/view'
 import type { EntryForEditor, EntryItem, EntryView } from '#lib/resources/library/view-library-page'
 import { resolveLinks } from '#lib/resources/mentions/queries'
-import { fail, ok, type Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
-import { t } from '#lib/translation/t'
+import { noSuchResource } from './commands-resources.ts'
 
 /** Library pages without their text, latest first. Only organizers get drafts. */
 export async function listEntries(actor: Actor): Promise<EntryItem[]> {
@@ -34,13 +34,13 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
 export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<EntryForEditor>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null
-  return entry ? ok(entry) : fail('not-found', 'no-such-entry', t('We can’t find that page.'))
+  return entry ? ok(entry) : noSuchEntry()
 }
 
 export async function getResourceForEditor(actor: Actor, id: string): Promise<Result<SavedResource>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const resource = isId(id) ? await store.readResource(db(), id) : null
-  return resource ? ok(resource) : fail('not-found', 'no-such-resource', t('We can’t find that in the library.'))
+  return resource ? ok(resource) : noSuchResource()
 }
 
 /** The slugs of resources, for the sitemap. All resources are public. */

@@ -5,7 +5,7 @@ import { applySeriesSettings } from '#lib/events/recurrence/rules-inherited-sett
 import { numberTitlesInOrder } from '#lib/events/recurrence/rules-titles'
 import * as store from '#lib/events/recurrence/store'
 import { lockSeriesOfEvent } from '#lib/events/recurrence/store'
-import { noSuchEvent } from '#lib/events/rules'
+import { eventIsCanceled, noSuchEvent } from '#lib/events/rules'
 import {
   checkDaylightSavingTimes,
   checkHasTimeAndPlace,
@@ -90,12 +90,12 @@ function statusRequestToChange(
 ): Result<Change | null> {
   switch (request.action) {
     case 'publish':
-      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+      if (event.status === 'cancelled') return eventIsCanceled()
       if (event.skippedFrom)
         return fail('conflict', 'event-skipped', t('This date is skipped. Restore it on the page of its series.'))
       return ok(event.status === 'draft' ? { event, status: 'published' } : null)
     case 'unpublish':
-      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+      if (event.status === 'cancelled') return eventIsCanceled()
       return ok(event.status === 'draft' ? null : { event, removal: 'unpublish' })
     case 'cancel': {
       if (event.status === 'cancelled')

@@ -1,8 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { mayEditEvents } from '#lib/events/policy'
-import { ok, organizersOnly, type Result } from '#lib/result'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
+import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { computeChangeConsequences } from './commands.ts'
@@ -35,7 +35,7 @@ export async function previewEditOrStatusChange(
   id: string,
   request: ChangeRequest,
 ): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const changes = await transaction((tx) => lockAndComputeEventChanges(tx, id, request))
   if (!changes.ok) return changes
   const { confirmation, newStarts } = await previewChanges(actor, changes.value)
@@ -48,7 +48,7 @@ export async function previewEditOrStatusChange(
 }
 
 export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }

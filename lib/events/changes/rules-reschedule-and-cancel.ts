@@ -1,3 +1,4 @@
+import { eventIsOver } from '#lib/events/rules'
 import type { EventState } from '#lib/events/rules-status'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -39,6 +40,6 @@ const invalidDate = (message: string) => fail('invalid', 'invalid', message, { f
 
 export function checkMayCancelOrRestore(event: PlannedEvent, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', t('This is a draft, so no one has RSVP’d.'))
-  if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
+  if (now >= event.overAt) return eventIsOver()
   return ok(null)
 }

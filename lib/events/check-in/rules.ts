@@ -1,4 +1,4 @@
-import { noSuchEvent } from '#lib/events/rules'
+import { eventIsCanceled, noSuchEvent } from '#lib/events/rules'
 import { isEndedByOrganizer, type RsvpState } from '#lib/events/rules-guest-state'
 import { type EventStatus, isPublicEvent } from '#lib/events/rules-status'
 import { waitlistClosesMs } from '#lib/events/seats-and-waitlist/rules'
@@ -17,7 +17,7 @@ export function walkInsOpenAt({ status, startsAt }: { status: EventStatus; start
 export function checkWalkInsOpen(event: { status: EventStatus; startsAt: Date }, now: Date): Result<null> {
   if (!isPublicEvent(event)) return noSuchEvent()
   const opensAt = walkInsOpenAt(event)
-  if (!opensAt) return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+  if (!opensAt) return eventIsCanceled()
   return now >= opensAt
     ? ok(null)
     : fail('conflict', 'too-early', t('You can add people from 2 hours before the start.'))

@@ -12,7 +12,7 @@ import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
 import { inheritPrivacy, readPrivacyOfEvent } from '#lib/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { findCover } from '#lib/events/pictures/store'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { findChangedSettings } from '#lib/events/recurrence/rules-inherited-settings'
 import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#lib/events/recurrence/store'
 import { noSuchEvent } from '#lib/events/rules'
@@ -22,7 +22,7 @@ import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-create-events'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 /** Creates a draft. `copyOf` is the id of an event to copy the cover picture and privacy settings from. */
@@ -32,7 +32,7 @@ export async function createEvent(
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const row = eventRowFromInput(input)
   if (!row.ok) return row
   const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
@@ -113,7 +113,7 @@ async function changeEvent(
   choices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return runTransactionOrRollBack(async (tx) => {
     const changes = await lockAndComputeEventChanges(tx, id, request)
     if (!changes.ok) return changes
@@ -136,7 +136,7 @@ async function changeEvent(
 
 /** Deletes a draft that has no topics, notes or sent invitations. Its series then skips that date. */
 export async function deleteDraft(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const series = await lockSeriesOfEvent(tx, id)
     const seats = await lockSeats(tx, id)

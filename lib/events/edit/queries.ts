@@ -1,16 +1,15 @@
 import type { Actor } from '#lib/auth/actor'
 import { getAllGuests } from '#lib/events/guests/queries'
 import type { ManagedGuest } from '#lib/events/guests/view'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
-import { ok, organizersOnly, type Result } from '#lib/result'
-import { t } from '#lib/translation/t'
+import { ok, type Result } from '#lib/result'
 import { type EditableEvent, toEditableEvent } from './view.ts'
 
 /** An event for the API, with the same field names as a request to edit it. For organizers. */
 export async function getEditableEvent(actor: Actor, id: string): Promise<Result<EditableEvent>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const event = await findEvent(id)
   return event ? ok(toEditableEvent(event)) : noSuchEvent()
 }

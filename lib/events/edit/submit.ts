@@ -2,7 +2,7 @@ import { db } from '#lib/db/client'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
 import { coverAndVenueBody } from '#lib/events/changes/schema-cover-venue'
 import { copiedFrom } from '#lib/events/pictures/schema'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { withRowNumbers } from '#lib/events/rules-with'
 import { createSeries } from '#lib/events/series/commands'
 import { previewSeriesEdit } from '#lib/events/series/queries'
@@ -12,10 +12,9 @@ import type { SeriesPlan } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import type { Result } from '#lib/result'
-import { type Failure, ok, organizersOnly } from '#lib/result'
+import { type Failure, ok } from '#lib/result'
 import { readUploadedPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
-import { t } from '#lib/translation/t'
 import { questionsFromRows } from './rules-rsvp-questions.ts'
 import { withRowsFromForm } from './rules-with-rows.ts'
 
@@ -35,9 +34,7 @@ export async function readEventForm(
     const bytes = await readUploadedPicture(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
-      const picture = mayEditEvents(actor)
-        ? await resizePictureForStorage(bytes)
-        : organizersOnly(t('Only organizers can manage events.'))
+      const picture = mayEditEvents(actor) ? await resizePictureForStorage(bytes) : eventEditRefusal()
       return picture.ok ? ok(await createPicture(db(), { ...picture.value, fromEditor: true })) : picture
     })
     if (stored.ok) Object.assign(values, { [`${name}Id`]: stored.value, [`${name}Removed`]: 'no' })

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#lib/events/rules'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from '#lib/events/rules-guest-state'
@@ -14,7 +14,7 @@ import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockOrCreatePersonByEmail, lockPerson } from '#lib/people/person/store'
-import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 export type ChangedGuest = { personId: string; status: RsvpStatus; state: RsvpState }
@@ -35,7 +35,7 @@ async function withLockedGuest(
   personId: string,
   work: (tx: Tx, guest: LockedGuest) => Promise<Result<null>>,
 ): Promise<Result<ChangedGuest>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
@@ -58,7 +58,7 @@ export async function addGuest(
   guest: { name: string; email: string } & SeatChoices,
   { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
     const { person } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)

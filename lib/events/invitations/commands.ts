@@ -2,6 +2,7 @@ import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
+import { eventEditRefusal } from '#lib/events/policy'
 import { listEventOrganizerEmails } from '#lib/events/roles/store-organizers'
 import { noSuchEvent } from '#lib/events/rules'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
@@ -9,7 +10,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { listOrganizerEmails } from '#lib/people/manage/store'
-import { fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { sendDueCalendarInvitationsOf } from './commands-calendar.ts'
 import { checkInvitationLeadTime, checkMayAnnounceEvent } from './rules.ts'
@@ -22,7 +23,7 @@ export async function announceEvent(
   id: string,
   input: AnnouncementAction = { action: 'send' },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!isOrganizer(actor)) return eventEditRefusal()
 
   const note = renderMarkdown(input.note ?? '')
   if (!note.ok) return wrongField('note', note.failure.message)

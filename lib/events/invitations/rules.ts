@@ -7,9 +7,7 @@ import { t } from '#lib/translation/t'
 export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null> {
   if (!isPublicEvent(event))
     return fail('conflict', 'not-published', t('Publish the event first, then email subscribers.'))
-  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
-  if (event.overAt <= now) return fail('conflict', 'event-over', t('This event is over.'))
-  return ok(null)
+  return checkEventAcceptsRsvps(event, now)
 }
 
 /** Checks that an invitation sent this many days before the start lies in the future, and before RSVPs close. */

@@ -5,7 +5,13 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, Person, Rsvp } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { linkRsvpToParticipant, setCheckIn } from '#lib/events/attendance/store'
-import { joinDetailsOf, meetingUrlOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
+import {
+  invalidLinkError,
+  joinDetailsOf,
+  meetingUrlOf,
+  rsvpLinkExpiry,
+  withOnlyPlaceOrMeetingLink,
+} from '#lib/events/rules'
 import { isMeetingTime, meetingOpensAt } from '#lib/events/rules-meeting-time'
 import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import type { EventPageView } from '#lib/events/view'
@@ -43,7 +49,7 @@ export async function checkInByMeetingLink(
 ): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
     const rsvp = await resolveJoinLink(tx, text)
-    if (!rsvp) return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
+    if (!rsvp) return invalidLinkError()
     const now = await readDatabaseTime(tx)
     const access = meetingUrlOrRefusalOf(rsvp, rsvp.event, now)
     if ('barrier' in access)

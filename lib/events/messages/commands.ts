@@ -2,14 +2,14 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { checkDaylightSavingTimes, startAndEndInstantsOf } from '#lib/events/rules-event-row'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
-import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { checkMessageSendable, encodeAudience, messageNotFoundError, messageStateOf } from './rules.ts'
@@ -51,7 +51,7 @@ export async function saveOrSendPreviewedMessage(
   actor: Actor,
   input: MessageInput,
 ): Promise<Result<{ needsPreview: boolean }>> {
-  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!isOrganizer(actor)) return eventEditRefusal()
   const [saved, text] = [await store.findMessage(input.id), renderMarkdown(input.markdown)]
   const isPreviewed =
     text.ok &&
@@ -65,7 +65,7 @@ export async function saveOrSendPreviewedMessage(
 
 /** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!isOrganizer(actor)) return eventEditRefusal()
 
   const { id, eventId, subject, intent } = input
   const text = renderMarkdown(input.markdown)
@@ -157,7 +157,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
 
 /** Makes a scheduled message a draft again. Refuses if the message belongs to another event. Idempotent. */
 export async function cancelScheduledMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
     if (!message || message.eventId !== eventId) return messageNotFoundError()

@@ -1,12 +1,11 @@
 import type { Actor } from '#lib/auth/actor'
 import type { TopicTeaser } from '#lib/events/mail-parts/mail'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { DeliveryStatus } from '#lib/mail/rules'
-import { ok, organizersOnly, type Result } from '#lib/result'
-import { t } from '#lib/translation/t'
+import { ok, type Result } from '#lib/result'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, messageNotFoundError } from './rules.ts'
 import { countRecipientsByTag, type DeliveryCounts, type TagCount } from './store.ts'
@@ -16,7 +15,7 @@ export async function getMessagesForApi(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ messages: ListedMessage[]; recipients: Record<Audience, number>; tags: TagCount[] }>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   if (!isId(eventId) || !(await findEvent(eventId))) return noSuchEvent()
   const [messages, recipients, tags] = await Promise.all([
     getMessages(actor, eventId),

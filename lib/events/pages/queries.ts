@@ -28,6 +28,7 @@ import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp
 import type { UndoView } from '#lib/events/rsvp/view-undo-cancellation'
 import {
   differsFromAccountName,
+  invalidLinkError,
   isRsvpLinkValid,
   mayLinkActForGuest,
   meetingUrlOf,
@@ -232,8 +233,7 @@ async function checkRsvpLink(text: string): Promise<Result<{ link: RsvpLink; giv
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
 
-  if (!token || !link || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad')
-    return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
+  if (!token || !link || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad') return invalidLinkError()
   if (!isRsvpLinkValid(token, link, new Date()))
     return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
 

@@ -1,15 +1,14 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/recurrence/store'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
 import type { CoverColumns } from '#lib/events/store'
-import { ok, organizersOnly, type Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { noPictureChosenError } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
-import { t } from '#lib/translation/t'
 import type { CoverAction, CoverOwner } from './schema.ts'
 import * as store from './store.ts'
 import { nextCoverSeed } from './view.ts'
@@ -23,7 +22,7 @@ export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPi
 
 /** Saves a cover picture, and emails no one. A series' cover also goes to its upcoming events without their own. */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const picture = await convertUploadedPicture(bytes)
   if (!picture.ok) return picture
   return changeCover(actor, owner, async (tx, before) => {
@@ -34,13 +33,13 @@ export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }:
 
 /** Removes the cover picture of an event, or of a series and its upcoming events without their own. Idempotent. */
 export async function removeCover(actor: Actor, owner: CoverOwner): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return changeCover(actor, owner, async () => ok({ coverId: null, coverAlt: '' }))
 }
 
 /** Gives an event another generated cover. An uploaded cover, if any, still takes precedence. */
 export async function shuffleCover(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     if (!(await store.lockEvent(tx, id))) return noSuchEvent()
     await store.updateCoverSeed(tx, id, nextCoverSeed)

@@ -3,11 +3,11 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import { startAllDueAnnouncements } from '#lib/events/invitations/commands'
 import { sendDueCalendarInvitations } from '#lib/events/invitations/commands-calendar'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { type Reminder, reminders } from '#lib/events/rules-reminders'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { updateOrganizerCalendars } from './commands-organizers.ts'
 import type { ReminderSwitch } from './schema.ts'
@@ -57,7 +57,7 @@ function remindGuestBatch(reminder: Reminder): Promise<number> {
 }
 
 export async function setReminderEnabled(actor: Actor, { id, reminder, to }: ReminderSwitch): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const muted = to === 'off'
     const found = id

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import type { PendingThanks } from '#lib/events/feedback/schema'
 import { readNotesEmailBacklog } from '#lib/events/feedback/store'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import {
   isTooLateForReminder,
@@ -14,8 +14,7 @@ import {
 } from '#lib/events/rules-reminders'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
-import { ok, organizersOnly, type Result } from '#lib/result'
-import { t } from '#lib/translation/t'
+import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
 
 export type ReminderView = {
@@ -57,7 +56,7 @@ export async function getRemindersByEventId(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ reminders: ReminderView[]; kept: number }>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const event = isId(eventId) ? await findEvent(eventId) : null
   return event ? ok(await getReminders(actor, event)) : noSuchEvent()
 }

@@ -3,14 +3,14 @@ import { isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { isPublishedAndUpcoming } from '#lib/events/rules-status'
 import type { LockedSeats } from '#lib/events/seats-and-waitlist/commands'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { lockExistingPerson, lockPerson } from '#lib/people/person/store'
-import { editConflict, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { editConflict, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { assignModerator, unassignModerator } from './moderators.ts'
 import { type EventRole, volunteerNotPendingError } from './rules.ts'
@@ -31,7 +31,7 @@ export async function assignRole(
   eventId: string,
   { role, email, claimed }: RoleRequest & { email: string },
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
   return transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
@@ -52,7 +52,7 @@ export async function removeRole(
   eventId: string,
   { role, personId, claimed }: RoleRequest & { personId: string },
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const done = await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { markSettingsOverridden } from '#lib/events/recurrence/store'
 import { withLimits, withRowsOf } from '#lib/events/rules-with'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
@@ -9,13 +9,13 @@ import { eventIdOfTalk, noSuchOffer, offerEditConflictError } from '#lib/people/
 import { lockOffer } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { lockOrCreatePersonByEmail } from '#lib/people/person/store'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { listEventIdsShowingOffers, removeOfferRows } from './store-with.ts'
 
 /** Adds the speaker and title of a planned talk to its event's "With" rows, and emails no one. Idempotent. */
 export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return runTransactionOrRollBack<null>(async (tx) => {
     // The person and the event must be locked before the offer (rule 1 in docs/architecture.md).
     const read = await tx.offer.findUnique({ where: { id } })

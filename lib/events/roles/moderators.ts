@@ -4,7 +4,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts/mail'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { meetingUrlOf, noSuchEvent } from '#lib/events/rules'
 import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
@@ -15,7 +15,7 @@ import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { lockExistingPerson, lockPerson } from '#lib/people/person/store'
 import { notify } from '#lib/realtime/notify-and-listen'
-import { ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { ok, type Result, wrongField } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { volunteerNotPendingError } from './rules.ts'
@@ -23,7 +23,7 @@ import { deleteModeratorVolunteerRow, holdsRole } from './store.ts'
 
 /** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */
 export async function withdrawModeratorInvitation(actor: Actor, eventId: string, email: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const detail = { personId: null }
     if (await deleteModeratorInvitation(tx, eventId, email))
@@ -60,7 +60,7 @@ export async function assignModerator(
   email: string,
   claimed = false,
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
     if (person?.removedAt) return wrongField('email', t('That person is blocked. Unblock them first.'))
@@ -90,7 +90,7 @@ export async function assignModerator(
 
 /** Removes a moderator from an event. Idempotent. */
 export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)

@@ -10,6 +10,7 @@ import {
   checkEventAcceptsRsvps,
   checkPlusOnes,
   checkRsvpDeadline,
+  eventIsOver,
   invalidLinkError,
   isRsvpLinkValid,
   nextCalendarSequence,
@@ -145,7 +146,7 @@ export async function cancelLockedRsvp(
   why: { byDesk?: true; reason?: string } = {},
 ): Promise<Result<null>> {
   if (rsvp.status === 'cancelled') return ok(null)
-  if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', t('This event is over.'))
+  if (seats.now >= seats.plan.overAt) return eventIsOver()
 
   const invited = rsvp.sequence >= 0
   const sequence = invited ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence

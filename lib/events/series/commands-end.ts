@@ -4,12 +4,12 @@ import { localDateOf } from '#lib/dates'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { applyChanges, computeChangeConsequences, longTransaction } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { patternOf, recurrenceRuleOf } from '#lib/events/recurrence/rules'
 import { addDays } from '#lib/events/recurrence/rules-event-dates'
 import * as store from '#lib/events/recurrence/store'
 import { noSuchSeries } from '#lib/events/rules'
-import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { SeriesEnd } from './schema.ts'
 
@@ -37,7 +37,7 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
 
 /** Ends a series now, or after a day. Each guest of its later events gets one email with the reason. Idempotent. */
 export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return runTransactionOrRollBack(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -62,7 +62,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
  * text, are kept as single events.
  */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

@@ -8,14 +8,14 @@ import type { Choices } from '#lib/events/changes/schema'
 import type { CoverAndVenue } from '#lib/events/changes/schema-cover-venue'
 import { startDueAnnouncements } from '#lib/events/invitations/commands'
 import { findCover } from '#lib/events/pictures/store'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { seriesDateInWeekOrMonth } from '#lib/events/recurrence/rules-event-dates'
 import { applySeriesSettings } from '#lib/events/recurrence/rules-inherited-settings'
 import * as store from '#lib/events/recurrence/store'
 import { setSeriesOwnerIfNone } from '#lib/events/roles/store-organizers'
 import { noSuchSeries } from '#lib/events/rules'
 import { newId } from '#lib/ids'
-import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import { createMissingSeriesEvents } from './commands-create-events.ts'
@@ -30,7 +30,7 @@ export async function createSeries(
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const row = toSeriesRow(input)
   if (!row.ok) return row
   return runTransactionOrRollBack(async (tx) => {
@@ -59,7 +59,7 @@ export async function editSeries(
   choices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return runTransactionOrRollBack<null>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -88,7 +88,7 @@ export async function editSeries(
  * such as by an RSVP. Idempotent.
  */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -115,7 +115,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
  * meanwhile. If the date has no event, one is created. Idempotent.
  */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -138,7 +138,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
 
 /** Publishes the upcoming drafts of a series. Idempotent. */
 export async function publishSeriesDrafts(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

@@ -8,14 +8,14 @@ import { isRemovalBlocked } from '#lib/events/changes/rules-delete-or-unpublish'
 import { readDependentRecordKinds } from '#lib/events/changes/store-dependent-records'
 import type { Confirmation } from '#lib/events/changes/view'
 import { listUnannouncedEvents } from '#lib/events/invitations/store'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { isSkippedOrCanceled, patternOf } from '#lib/events/recurrence/rules'
 import { overriddenSettingsOf, settingGroupsOf } from '#lib/events/recurrence/rules-inherited-settings'
 import * as store from '#lib/events/recurrence/store'
 import { noSuchSeries } from '#lib/events/rules'
 import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#lib/events/rules-inherited-privacy'
 import { isId } from '#lib/ids'
-import { ok, organizersOnly, type Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { readBoardDefaults } from '#lib/site/store'
 import { t } from '#lib/translation/t'
 import {
@@ -42,9 +42,7 @@ export async function listSeries(actor: Actor): Promise<SeriesView[]> {
 
 /** All series, for the API. Refuses anyone but organizers. */
 export async function getSeriesList(actor: Actor): Promise<Result<{ series: SeriesView[] }>> {
-  return mayEditEvents(actor)
-    ? ok({ series: await listSeries(actor) })
-    : organizersOnly(t('Only organizers can manage events.'))
+  return mayEditEvents(actor) ? ok({ series: await listSeries(actor) }) : eventEditRefusal()
 }
 
 /** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
@@ -62,7 +60,7 @@ export function getPrivacyOfNewSeries(actor: Actor, copyOf?: string): Promise<Se
 export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean; privacy: SeriesPrivacy }
 
 export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const series = isId(id) ? await store.findSeries(id) : null
   if (!series) return noSuchSeries()
   const now = new Date()
@@ -123,7 +121,7 @@ export async function previewSeriesEdit(
   id: string | null,
   input: SeriesInput,
 ): Promise<Result<SeriesPlan>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const series = id === null ? null : await store.findSeries(id)
   const next = toSeriesRow(input, series ?? undefined)
   if (!next.ok) return next
@@ -165,7 +163,7 @@ function countChangedEvents({ changes, events, privacy }: SeriesChanges): number
 
 /** What ending a series would do. Saves nothing. */
 export async function previewSeriesEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   if (!(await store.findSeries(id))) return noSuchSeries()
   const { changes, cancelled, deleted, kept } = await planSeriesEnd(db(), id, end, new Date())
   const { confirmation } = await previewChanges(actor, changes)

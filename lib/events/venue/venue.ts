@@ -7,11 +7,11 @@ import { findPersonalMeetingPath } from '#lib/events/meeting-links/meeting-links
 import { convertUploadedPicture } from '#lib/events/pictures/commands'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { readVenuePhoto } from '#lib/events/pictures/store'
-import { mayEditEvents } from '#lib/events/policy'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
-import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import type { Bytes } from '#lib/site/pictures/queries'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
@@ -25,7 +25,7 @@ export async function saveVenue(
   input: VenueInput,
   upload: Bytes = new Uint8Array(),
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const { id, directions = '', doorCode = null } = input
   const event = await findEvent(id)
   if (!event) return noSuchEvent()
@@ -101,7 +101,7 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
 export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
 
 export async function getEditablePlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
-  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
+  if (!mayEditEvents(actor)) return eventEditRefusal()
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()
   const venue = event.place === null ? null : await readVenue(event.place)

@@ -14,13 +14,13 @@ import {
   saveFeedbackComment,
   saveRating,
 } from '#lib/events/feedback/store'
+import { invalidLinkError } from '#lib/events/rules'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockPerson } from '#lib/people/person/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
-import { fail, ok, type Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { t } from '#lib/translation/t'
 
 export type FeedbackLink = {
   title: string
@@ -90,7 +90,7 @@ export async function submitFeedback(
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
-    if (!rsvp) return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
+    if (!rsvp) return invalidLinkError()
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return personBlockedError()
 
     // If the email's owner took part as themselves, a guest in this browser may be someone to whom they forwarded it.

@@ -14,7 +14,7 @@ import * as store from './store-library-pages.ts'
 import type { EntryForEditor, EntryStatus } from './view-library-page.ts'
 
 export const libraryEditRefusal = () => organizersOnly(t('Only organizers can edit the library.'))
-const noSuchEntry = () => fail('not-found', 'no-such-entry', t('We can’t find that page.'))
+export const noSuchEntry = () => fail('not-found', 'no-such-entry', t('We can’t find that page.'))
 const notPublished = () => fail('conflict', 'not-published', t('This page isn’t published.'))
 
 const auditActionByIntent = {
