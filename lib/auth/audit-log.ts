@@ -122,3 +122,8 @@ export async function recordAuditEntry<A extends AuditAction>(
   const actorId = actor?.kind === 'member' ? actor.id : null
   await tx.auditEntry.create({ data: { id: newId(), actorId, act, subject, subjectId, detail: asPrismaJson(detail) } })
 }
+
+/** Records an edit that leaves an event's time as it is. */
+export function recordEventEdit(tx: Tx, actor: Actor, subjectId: string): Promise<void> {
+  return recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId, detail: { moved: false } })
+}

@@ -161,7 +161,7 @@ export function withoutHandsAndSpeaker(board: Board, table: number): Board {
   return withTableState({ ...board, participants }, table, { speakerId: null })
 }
 
-function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {
+export function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {
   return { ...board, topics: withFields(board.topics, topicId, change) }
 }
 

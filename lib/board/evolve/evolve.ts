@@ -15,6 +15,7 @@ import {
   parkTopic,
   shortenCompleteThumbVotes,
   startTopic,
+  withTopic,
 } from './discussion.ts'
 import { RESET_ON_LEAVING, withoutRolesAndVotes, withoutSpeakerAndDeputy } from './leaving-participants.ts'
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
@@ -360,10 +361,6 @@ function replaceParticipantId<T>(
     const theirs = fields.filter((field) => row[field] === from)
     return theirs.length === 0 ? row : { ...row, ...Object.fromEntries(theirs.map((field) => [field, to])) }
   })
-}
-
-function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {
-  return { ...board, topics: withFields(board.topics, topicId, change) }
 }
 
 function withParticipant(board: Board, participantId: Id, change: Partial<Participant>): Board {

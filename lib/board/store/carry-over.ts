@@ -1,5 +1,5 @@
 import { type Id, takenBackTitle } from '#lib/board/model/state'
-import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
+import { CARRY_OVER_LIMITS, earlierTopicKey, type Source, type Sources } from '#lib/board/rules/carry-over'
 import type { TopicHistoryStep } from '#lib/board/view/topic-origin'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -36,14 +36,7 @@ const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM 
 const unnestRefs = (refs: readonly TopicRef[]) =>
   Prisma.sql`unnest(${refs.map(({ boardId }) => boardId)}::uuid[], ${refs.map(({ topicId }) => topicId)}::uuid[])`
 
-type SourceRow = TopicRef & {
-  title: string
-  details: string
-  anonymous: boolean
-  personId: Id | null
-  stays: boolean
-  taken: boolean
-}
+type SourceRow = TopicRef & Source
 
 /**
  * Locks and reads the topics of earlier boards that may be carried over to this one. A concurrent request to carry one

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit-log'
+import { recordAuditEntry, recordEventEdit } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/recurrence/store'
@@ -43,12 +43,7 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   return transaction(async (tx) => {
     if (!(await store.lockEvent(tx, id))) return noSuchEvent()
     await store.updateCoverSeed(tx, id, nextCoverSeed)
-    await recordAuditEntry(tx, actor, {
-      act: 'event-edited',
-      subject: 'event',
-      subjectId: id,
-      detail: { moved: false },
-    })
+    await recordEventEdit(tx, actor, id)
     return ok(null)
   })
 }
@@ -75,13 +70,7 @@ async function changeCover(
     if (before.coverId === null && cover.value.coverId === null) return ok(null)
     await writeCover(tx, owner, cover.value)
     if (of === 'series') await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
-    else
-      await recordAuditEntry(tx, actor, {
-        act: 'event-edited',
-        subject: 'event',
-        subjectId: id,
-        detail: { moved: false },
-      })
+    else await recordEventEdit(tx, actor, id)
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit-log'
+import { recordEventEdit } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { markSettingsOverridden } from '#lib/events/recurrence/store'
@@ -45,8 +45,7 @@ export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Pr
     await tx.person.update({ where: { id: person.id }, data: { withOfferIds } })
     // Unpublish the offer's topic, or the event's page would show the talk twice.
     await setPublicTopic(tx, id, null)
-    const detail = { moved: false }
-    await recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId: eventId, detail })
+    await recordEventEdit(tx, actor, eventId)
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit-log'
+import { recordEventEdit } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { staysOpenMs } from '#lib/events/meeting-links/api'
@@ -42,12 +42,7 @@ export async function saveVenue(
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await readDatabaseTime(tx), input.revision)))
       return editConflict(t('Someone else just saved this place.'))
     if (photo.value) await applyVenuePhotoChange(tx, place, photo.value)
-    await recordAuditEntry(tx, actor, {
-      act: 'event-edited',
-      subject: 'event',
-      subjectId: id,
-      detail: { moved: false },
-    })
+    await recordEventEdit(tx, actor, id)
     return ok(null)
   })
 }
