@@ -123,7 +123,7 @@ export async function recordAuditEntry<A extends AuditAction>(
   await tx.auditEntry.create({ data: { id: newId(), actorId, act, subject, subjectId, detail: asPrismaJson(detail) } })
 }
 
-/** Records an edit that leaves an event's time as it is. */
+/** Records an edit that doesn't move the event. */
 export function recordEventEdit(tx: Tx, actor: Actor, subjectId: string): Promise<void> {
   return recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId, detail: { moved: false } })
 }
