@@ -7,18 +7,10 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { guestStateLabels } from '#lib/events/guests/view'
 import type { RsvpState } from '#lib/events/rules-guest-state'
+import type { UpcomingRsvp } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-
-type Rsvp = {
-  slug: string
-  title: string
-  startsAt: Date
-  timeZone: string
-  state: RsvpState
-  off: boolean
-}
 
 const ownStateLabels = perLanguage(() => ({
   ...guestStateLabels(),
@@ -28,7 +20,7 @@ const ownStateLabels = perLanguage(() => ({
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
-export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {
+export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; own: boolean }): ReactNode {
   if (rsvps.length === 0) return <NoRsvps own={own} />
   return (
     <ul className="border-line border-t">

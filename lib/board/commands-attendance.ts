@@ -1,9 +1,9 @@
 import type { Id } from '#lib/board/model/state'
 import { tookPart } from '#lib/board/rules/policy'
-import { lockEvent } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
+import { lockEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
 
 /** Clears the attendance and ratings on a board after its event was postponed. Calling it twice is safe. */

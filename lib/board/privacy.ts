@@ -1,9 +1,9 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Id, Privacy } from '#lib/board/model/state'
-import { lockEvent } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
+import { lockEvent } from '#lib/events/store'
 import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 

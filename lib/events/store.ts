@@ -8,6 +8,15 @@ import type { EventMode } from './schema.ts'
 import type { EventSettings } from './schema-settings.ts'
 import { isSlugFree } from './store-slugs.ts'
 
+/**
+ * Locks an event until commit. Returns false if there is none. Call it before `lockBoard` to avoid deadlocks (rule 1 in
+ * docs/architecture.md).
+ */
+export async function lockEvent(tx: Tx, id: string): Promise<boolean> {
+  const rows = await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Event" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
+  return rows.length > 0
+}
+
 export async function findRsvp(tx: Tx, eventId: string, personId: string): Promise<Rsvp | null> {
   return tx.rsvp.findUnique({ where: { eventId_personId: { eventId, personId } } })
 }

@@ -140,3 +140,14 @@ export type NameChoice = {
   /** Whether that is remembered for their other events. Null where it isn't asked, as under the Chatham House Rule. */
   alwaysNamed: boolean | null
 }
+
+/** One of a person's RSVPs, in the list of them. */
+export type UpcomingRsvp = {
+  slug: string
+  title: string
+  startsAt: Date
+  timeZone: string
+  state: RsvpState
+  /** Whether the event itself was canceled. */
+  off: boolean
+}

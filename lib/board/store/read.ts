@@ -44,14 +44,6 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
-/**
- * Locks the board's event, for commands that may change its privacy or end time. Call it before `lockBoard` to avoid
- * deadlocks (rule 1 in docs/architecture.md).
- */
-export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
-  await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
-}
-
 /** The status of the event with this id, even if it has no board yet. Null if there is no such event. */
 export async function readEventStatus(tx: Tx, boardId: Id): Promise<EventStatus | null> {
   const event = await tx.event.findUnique({ where: { id: boardId }, select: { status: true } })

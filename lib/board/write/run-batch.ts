@@ -7,7 +7,6 @@ import {
   type AcceptedCommand,
   type Answer,
   lockBoard,
-  lockEvent,
   readAcceptedCommands,
   readBoard,
   readEventModerators,
@@ -17,6 +16,7 @@ import {
 } from '#lib/board/store/read'
 import { saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
+import { lockEvent } from '#lib/events/store'
 import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'

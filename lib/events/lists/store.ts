@@ -20,7 +20,13 @@ import {
 } from '#lib/events/seats-and-waitlist/store-rsvp-updates'
 import { isUpcoming } from '#lib/events/store'
 import { guestStateSql, onWaitlistSql } from '#lib/events/store-guest-state-sql'
-import { type EventCursor, type EventPageView, type EventView, formatEventListCursor } from '#lib/events/view'
+import {
+  type EventCursor,
+  type EventPageView,
+  type EventView,
+  formatEventListCursor,
+  type UpcomingRsvp,
+} from '#lib/events/view'
 import { byName } from '#lib/unicode'
 
 type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'overAt' | 'hasTime' | 'rsvpsUntil'> & {
@@ -261,19 +267,9 @@ export async function readNextEvent(personId: string | null): Promise<EventPageV
   return row ? toEventPageView(row) : null
 }
 
-export type MyRsvp = {
-  slug: string
-  title: string
-  startsAt: Date
-  timeZone: string
-  state: RsvpState
-  /** Whether the event itself was canceled. */
-  off: boolean
-}
-
 /** A person’s RSVPs to events that are not over, soonest first. */
-export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
-  return db().$queryRaw<MyRsvp[]>`
+export async function listMyRsvps(personId: string): Promise<UpcomingRsvp[]> {
+  return db().$queryRaw<UpcomingRsvp[]>`
     SELECT e."slug", e."title", e."startsAt", e."timeZone", ${guestStateSql('r')} AS "state",
       event_is_canceled(e) AS "off"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"

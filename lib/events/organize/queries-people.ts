@@ -1,7 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import type { PastSeat } from '#lib/events/guests/store'
 import { listPastEventsOfGuest } from '#lib/events/guests/store'
-import { listMyRsvps, type MyRsvp } from '#lib/events/lists/store'
+import { listMyRsvps } from '#lib/events/lists/store'
+import type { UpcomingRsvp } from '#lib/events/view'
 import type { ManagedPerson } from '#lib/people/manage/view'
 import { getPersonDetails } from '#lib/people/queries'
 import { ok, type Result } from '#lib/result'
@@ -10,7 +11,7 @@ import { ok, type Result } from '#lib/result'
 export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
-): Promise<Result<{ person: ManagedPerson; rsvps: MyRsvp[]; past: PastSeat[] }>> {
+): Promise<Result<{ person: ManagedPerson; rsvps: UpcomingRsvp[]; past: PastSeat[] }>> {
   const person = await getPersonDetails(actor, id)
   if (!person.ok) return person
   return ok({

@@ -43,7 +43,7 @@ import type { Answer } from '#lib/events/rules-rsvp-questions'
 import { isPublicEvent } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
-import type { EventPageView, NameChoice } from '#lib/events/view'
+import type { EventPageView, NameChoice, UpcomingRsvp } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -120,7 +120,7 @@ export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id
 }
 
 /** The actor's RSVPs to events that are not over. */
-export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
+export async function getMyRsvps(actor: Actor): Promise<UpcomingRsvp[]> {
   return actor.kind === 'member' ? rows.listMyRsvps(actor.id) : []
 }
 

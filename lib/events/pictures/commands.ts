@@ -4,7 +4,7 @@ import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/recurrence/store'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
-import type { CoverColumns } from '#lib/events/store'
+import { type CoverColumns, lockEvent } from '#lib/events/store'
 import { ok, type Result } from '#lib/result'
 import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { noPictureChosenError } from '#lib/site/pictures/rules'
@@ -41,7 +41,7 @@ export async function removeCover(actor: Actor, owner: CoverOwner): Promise<Resu
 export async function shuffleCover(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
-    if (!(await store.lockEvent(tx, id))) return noSuchEvent()
+    if (!(await lockEvent(tx, id))) return noSuchEvent()
     await store.updateCoverSeed(tx, id, nextCoverSeed)
     await recordEventEdit(tx, actor, id)
     return ok(null)
@@ -61,7 +61,7 @@ async function changeCover(
 ): Promise<Result<null>> {
   const { of, id } = owner
   return transaction(async (tx) => {
-    if (of === 'event' && !(await store.lockEvent(tx, id))) return noSuchEvent()
+    if (of === 'event' && !(await lockEvent(tx, id))) return noSuchEvent()
     if (of === 'series' && !(await lockSeries(tx, id))) return noSuchSeries()
     if (of === 'series') await lockOccurrences(tx, id)
     const before = await store.findCover(tx, owner)

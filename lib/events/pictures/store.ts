@@ -66,12 +66,6 @@ export async function findCover(tx: Tx, { of, id }: CoverOwner): Promise<CoverCo
   return (await (of === 'event' ? tx.event.findUnique(one) : tx.series.findUnique(one))) ?? noCover
 }
 
-/** Locks an event until commit. Returns false if there is none. */
-export async function lockEvent(tx: Tx, id: string): Promise<boolean> {
-  const rows = await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Event" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
-  return rows.length > 0
-}
-
 export async function setEventCover(
   tx: Tx,
   id: string,
