@@ -28,6 +28,7 @@ import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp
 import type { UndoView } from '#lib/events/rsvp/view-undo-cancellation'
 import {
   differsFromAccountName,
+  invalidLinkError,
   isRsvpLinkValid,
   mayLinkActForGuest,
   meetingUrlOf,
@@ -42,7 +43,7 @@ import type { Answer } from '#lib/events/rules-rsvp-questions'
 import { isPublicEvent } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
-import type { EventPageView, NameChoice } from '#lib/events/view'
+import type { EventPageView, NameChoice, UpcomingRsvp } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -119,7 +120,7 @@ export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id
 }
 
 /** The actor's RSVPs to events that are not over. */
-export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
+export async function getMyRsvps(actor: Actor): Promise<UpcomingRsvp[]> {
   return actor.kind === 'member' ? rows.listMyRsvps(actor.id) : []
 }
 
@@ -232,8 +233,7 @@ async function checkRsvpLink(text: string): Promise<Result<{ link: RsvpLink; giv
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
 
-  if (!token || !link || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad')
-    return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
+  if (!token || !link || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad') return invalidLinkError()
   if (!isRsvpLinkValid(token, link, new Date()))
     return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
 
