@@ -2,6 +2,7 @@
 
 import { ChevronDown } from 'lucide'
 import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -72,11 +73,11 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
           </li>
         ))}
         <li>
-          <form ref={signOut} method="post" action={paths.api.signOut()}>
+          <ForgetBrowserForm ref={signOut} action={paths.api.signOut()}>
             <button type="submit" className="popup-item w-full">
               {t('Sign out')}
             </button>
-          </form>
+          </ForgetBrowserForm>
         </li>
       </ul>
       {ready ? (

@@ -3,6 +3,7 @@ import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -63,14 +64,14 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
             {person ? (
               <>
                 <NavLink href={paths.settings()}>{t('Settings')}</NavLink>
-                <form method="post" action={paths.api.signOut()}>
+                <ForgetBrowserForm action={paths.api.signOut()}>
                   <button type="submit" className="nav-link w-full cursor-pointer text-start">
                     {tRich('Sign out<hidden> of {name}</hidden>', {
                       hidden: <span className="sr-only" />,
                       name: <bdi>{person.name}</bdi>,
                     })}
                   </button>
-                </form>
+                </ForgetBrowserForm>
               </>
             ) : (
               <NavLink href={paths.signIn()}>{t('Sign in')}</NavLink>

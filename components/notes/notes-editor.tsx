@@ -6,6 +6,7 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { PendingThanks } from '#lib/events/feedback/schema'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
@@ -49,6 +50,16 @@ export function NotesWorkspace({
     >
       {thanks && mayPublish ? (
         <NotesRecipientsHint {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
+      ) : null}
+      {board === 'closed' ? (
+        <p className="text-muted">
+          {tRich(
+            'Emails about the next event can list left-over topics. To keep one out, <link>drop it on the board</link>.',
+            {
+              link: <a href={paths.board(event.slug)} className="text-link" />,
+            },
+          )}
+        </p>
       ) : null}
     </NotesForm>
   )

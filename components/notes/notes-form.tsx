@@ -126,11 +126,6 @@ export function NotesForm({
         <NotesVisibilityHint {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
-        {board === 'closed' ? (
-          <p className="text-muted">
-            {t('Emails about the next event can list left-over topics. To keep one out, drop it on the board.')}
-          </p>
-        ) : null}
         <VersionList history={history} />
       </div>
     </form>

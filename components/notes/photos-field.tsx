@@ -89,7 +89,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
 type PhotoDescriptionProps = { id: string; number: number; alt: string; onChange: (alt: string) => void }
 
 function PhotoDescription({ id, number, alt, onChange }: PhotoDescriptionProps): ReactNode {
-  const isTooLong = alt.trim().length > maxPhotoAltLength
+  const isTooLong = [...alt.trim()].length > maxPhotoAltLength
   const errors = isTooLong ? [tooLongMessage(tIn('field', 'What a photo shows'), maxPhotoAltLength)] : []
 
   return (

@@ -82,8 +82,9 @@ export const leaveBoard = operation({
   tag: 'boards',
   access: 'board-viewers',
   summary:
-    'Makes this browser forget its people: its session, and its guests, seats and invitations at all events. Topics, notes and votes stay.',
+    'Makes this browser forget its people: its session, and its guests, seats and invitations at all events. Topics, notes and votes stay. With `only`, it forgets just its guest or its seat on this board.',
   params: boardParams,
+  query: z.object({ only: z.enum(['guest', 'seat']).optional() }),
   identify: false,
   answers: { 200: z.strictObject({ done: z.literal(true) }) },
 })

@@ -24,8 +24,9 @@ export async function clearParticipantAttendance(
     const participant = batch.board.participants.get(participantId) ?? null
     if (!tookPart({ checkedIn: false, participant })) return
 
-    // The worker may be late, and the guest may have come after all.
-    if (await tx.boardCommand.count({ where: { boardId, participantId, at: { gt: at } } })) return
+    // The worker may be late, and the guest may have come after all. A page sends `set-done` by itself.
+    const since = { boardId, participantId, at: { gt: at }, type: { not: 'set-done' } }
+    if (await tx.boardCommand.count({ where: since })) return
 
     const command = { type: 'clear-attendance', id: newId(), participantId } as const
     batch.system(command, commandHashOf(command), null)

@@ -56,7 +56,7 @@ export async function dropTopicForMember(
     if (!author || author.personId !== personId) return refuse('not-yours')
     if (topic?.dropped) return ok(null)
     await lockEarlierTopics(tx, eventId, [from])
-    const waiting = await readTopicsToCarryOver(tx, eventId, personId)
+    const waiting = await readTopicsToCarryOver(tx, eventId, { authorId: personId })
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()
     const command = { type: 'let-go' as const, id, topicId: from.topicId, participantId: author.id }

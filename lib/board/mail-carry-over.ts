@@ -6,14 +6,14 @@ import { t } from '#lib/translation/t'
 const maxNamedTopics = 3
 
 /**
- * The "Still interested?" part of an email: a guest's topics from earlier meetings that can be carried over, with a
+ * The "Still interested?" part of an email: a guest's topics from the last meeting that can be carried over, with a
  * link to answer. Empty if there are none. Anonymous topics are not named, since emails get forwarded.
  */
 export async function buildCarryOverMailBlocks(
   { personId, eventId }: { personId: string; eventId: string },
   link: string,
 ): Promise<MailBlock[]> {
-  const waiting = await readTopicsToCarryOver(db(), eventId, personId)
+  const waiting = await readTopicsToCarryOver(db(), eventId, { authorId: personId, from: 'last' })
   if (waiting.length === 0) return []
   const open = waiting.filter(({ anonymous }) => !anonymous)
   const lines = open.slice(0, maxNamedTopics).map(({ title }) => t('“{title}”', { title: isolateBidi(title) }))

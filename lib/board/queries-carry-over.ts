@@ -95,7 +95,7 @@ export async function getCarryOverTopicsForRsvp(
   actor: Actor,
   { eventId, personId, mayActForGuest }: { eventId: string; personId: string; mayActForGuest: boolean },
 ): Promise<CarryQuestions> {
-  const waiting = await readTopicsToCarryOver(db(), eventId, personId)
+  const waiting = await readTopicsToCarryOver(db(), eventId, { authorId: personId })
   if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
     readCarriedOverTopicsOfPerson(db(), eventId, personId),

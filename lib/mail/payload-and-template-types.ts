@@ -102,8 +102,11 @@ export type MailPayloads = {
     test?: true
     published?: true
   }
-  /** Announces an event to a subscriber. Without `subscriptionId`, it is a test that an organizer requested. */
-  'event-announced': { eventId: string; subscriptionId?: string }
+  /**
+   * Announces an event to a subscriber. Without `subscriptionId`, it is a test that an organizer requested. `isFirst` unless
+   * another email has invited them.
+   */
+  'event-announced': { eventId: string; subscriptionId?: string; isFirst?: boolean }
   /** `published` is set if the email also reports that the event's draft was published. */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }

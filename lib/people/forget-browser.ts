@@ -19,3 +19,9 @@ export async function forgetBrowser(cookies: string | null): Promise<string[]> {
   // A seat's anonymous texts and the drafts of forms belong to the browser's id.
   return ['session', 'browser', ...atEvents].map((name) => setCookie(name, '', 0))
 }
+
+/** The Set-Cookie lines that forget one of a browser's two people at an event, so that they are never merged. */
+export function forgetOneAtEvent(which: 'guest' | 'seat', eventId: string): string[] {
+  const prefixes = which === 'guest' ? ['guest'] : ['rsvp', 'seat']
+  return prefixes.map((prefix) => setCookie(`${prefix}-${eventId}`, '', 0))
+}

@@ -90,6 +90,8 @@ export const importNotes = userStep(
     valued(await decideSuggestionFolder(world.organizer, { folder: 'Mine', count: 1, decision: 'dismiss' }))
     plant(world, word)
     const meeting = meetingOf(world, event)
+    // An import emails no one. To do then asks the organizer to send the notes.
+    meeting.promisedNotes.clear()
     for (const text of [guest, word.text]) {
       meeting.saved.add(text)
       // No one has checked these notes for names.

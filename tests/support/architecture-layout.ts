@@ -1,4 +1,4 @@
-// The layout in docs/architecture.md as data: folders, kinds of files in a domain, and what each may import.
+// The layout in docs/layout.md as data: folders, kinds of files in a domain, and what each may import.
 
 /** Everything allowed in the root folder, including files that tools require there. */
 export const topLevel = new Set(
@@ -134,12 +134,17 @@ export const exemptFiles = {
     'lib/events/edit/commands.ts',
     'lib/events/series/commands.ts',
     'lib/events/series/commands-end.ts',
-    'lib/import/content/',
+    'lib/import/content/commands.ts',
+    'lib/import/content/decide-items-to-import.ts',
+    'lib/import/content/match-and-write-events.ts',
+    'lib/import/content/merge-duplicate-meetings.ts',
+    'lib/import/content/report.ts',
     'components/events/overview/',
     'components/events/past-events.tsx',
     'components/events/rsvp/rsvp-card.tsx',
     'components/events/series/publish-drafts-notice.tsx',
-    'app/organize/events/',
+    'app/organize/events/[id]/edit/page.tsx',
+    'app/organize/events/[id]/guests/page.tsx',
   ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.

@@ -32,9 +32,9 @@ export function joinBoard(
   return awaitRequestOutcome(postJson(paths.api.boardParticipants(boardId), guest))
 }
 
-/** Makes this browser forget its people, so that someone else can join from it. */
-export function leaveBoard(boardId: Id): Promise<Outcome> {
-  return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId), {}))
+/** Makes this browser forget all its people, or `only` its guest or its seat on this board. */
+export function leaveBoard(boardId: Id, only?: 'guest' | 'seat'): Promise<Outcome> {
+  return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId) + (only ? `?only=${only}` : ''), {}))
 }
 
 async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {

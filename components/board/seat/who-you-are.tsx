@@ -1,7 +1,9 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
+import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -21,13 +23,19 @@ export function WhoYouAre({ slug }: { slug: string }): ReactNode {
   const hasOnlyName = useBoard(({ me, index }) => index.people.get(me?.id ?? '')?.guest)
   const signIn = <a href={paths.signIn(paths.board(slug))} className="text-link" />
 
-  if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} current={member.name} />
+  if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} other="guest" />
   if (guestName === null) return null
-  if (hasOnlyName && seat?.state === 'named')
-    return <MergeOffer guest={guestName} name={seat.name} current={guestName} />
+  if (hasOnlyName && seat?.state === 'named') return <MergeOffer guest={guestName} name={seat.name} other="seat" />
   if (hasOnlyName === false && seat) return <WhoseSeat name={seat.name} signIn={signIn} />
-  if (isClosed) return <WhoseSeat name={guestName} signIn={signIn} />
-  return hasOnlyName ? <NamesakeHint signIn={signIn} /> : null
+
+  // The guest may be the browser's last user: someone has opened their own link here, or the meeting is over.
+  const mayBeSomeoneElse = isClosed || (hasOnlyName && seat)
+  return (
+    <>
+      {mayBeSomeoneElse ? <WhoseSeat name={guestName} signIn={signIn} /> : null}
+      {hasOnlyName ? <NamesakeHint signIn={signIn} /> : null}
+    </>
+  )
 }
 
 export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode }): ReactNode {
@@ -47,40 +55,36 @@ export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode })
   )
 }
 
-/** Offers to merge this browser's `guest` with the seat or member `name`. Until then, the browser is `current`. */
-function MergeOffer({ guest, name, current }: { guest: string; name: string; current: string }): ReactNode {
-  const { mergeGuest, store } = useBoardLive()
-  const [isDeclined, setDeclined] = useState(false)
+/** Offers to merge this browser's `guest` with the seat or member `name`. `other` is the one that it doesn't act as. */
+function MergeOffer({ guest, name, other }: { guest: string; name: string; other: 'guest' | 'seat' }): ReactNode {
+  const { boardId, mergeGuest, store } = useBoardLive()
   const mayLoseVotes = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && me.votes.length > 0)
 
-  async function merge(): Promise<void> {
-    const outcome = await mergeGuest(name)
+  function finish(outcome: Outcome): void {
     if (outcome.ok) location.reload()
     else store.refuse(place, outcome.refusal)
   }
 
   return (
     <>
-      {isDeclined ? null : (
-        <div className="board-seat needs-script">
-          <p className="wrap-anywhere">
-            {tRich('Someone joined as {guest} in this browser. If that was you, {name}, we’ll count you once.', {
-              guest: <strong dir="auto">{guest}</strong>,
-              name: <strong dir="auto">{name}</strong>,
-            })}
-          </p>
-          {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
-          <div className="flex flex-wrap gap-3">
-            <Button size="small" onClick={() => void merge()}>
-              {t('That’s me')}
-            </Button>
-            <Button size="small" variant="secondary" onClick={() => setDeclined(true)}>
-              {t('Keep separate')}
-            </Button>
-          </div>
+      <div className="board-seat needs-script">
+        <p className="wrap-anywhere">
+          {tRich('Someone joined as {guest} in this browser. If that was you, {name}, we’ll count you once.', {
+            guest: <strong dir="auto">{guest}</strong>,
+            name: <strong dir="auto">{name}</strong>,
+          })}
+        </p>
+        {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
+        <div className="flex flex-wrap gap-3">
+          <Button size="small" onClick={() => void mergeGuest(name).then(finish)}>
+            {t('That’s me')}
+          </Button>
+          <Button size="small" variant="secondary" onClick={() => void leaveBoard(boardId, other).then(finish)}>
+            {t('Keep separate')}
+          </Button>
         </div>
-      )}
-      <WhoseSeat name={current} signIn={null} />
+      </div>
+      <WhoseSeat name={other === 'seat' ? guest : name} signIn={null} />
     </>
   )
 }

@@ -34,7 +34,7 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
     )
 
   // Checked here, because the form is cleared before the server answers, which may be much later when offline.
-  const isTooLong = (typed ?? missing).trim().length > maxWalkInNameLength
+  const isTooLong = [...(typed ?? missing).trim()].length > maxWalkInNameLength
 
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault()

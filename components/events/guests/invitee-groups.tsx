@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { Section } from '#components/layout/page.tsx'
 import type { InviteeGroup } from '#lib/events/invitations/queries'
 import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
@@ -9,7 +8,7 @@ export function InviteeGroups({ groups }: { groups: readonly InviteeGroup[] }): 
   if (groups.length === 0) return null
 
   return (
-    <Section title={t('Other answers')} className="mt-12">
+    <div className="mt-12">
       {groups.map(({ answer, count, people }) => (
         <details key={answer} className="fold">
           <summary>
@@ -25,6 +24,6 @@ export function InviteeGroups({ groups }: { groups: readonly InviteeGroup[] }): 
           </ul>
         </details>
       ))}
-    </Section>
+    </div>
   )
 }

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
-import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { InvitationView } from '#lib/events/invitations/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
+import { DeclinedNotice } from './invited-rsvp-status.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
@@ -17,7 +17,12 @@ type Props = { token: string; invitation: InvitationView; draft: Draft | null }
 /** What an invited person without an RSVP can answer. */
 export function InvitationAnswerForms(props: Props): ReactNode {
   const { declined, forwarded } = props.invitation
-  if (declined) return <UndoDeclineForm token={props.token} {...declined} />
+  if (declined)
+    return (
+      <UndoDeclineForm token={props.token}>
+        <DeclinedNotice {...declined} />
+      </UndoDeclineForm>
+    )
 
   return (
     <>
@@ -57,18 +62,11 @@ function DeclineForm({ token, invitation: { event } }: Props): ReactNode {
   )
 }
 
-type UndoDeclineProps = { token: string; getsNotes: boolean; hasRole: boolean }
-
-function UndoDeclineForm({ token, getsNotes, hasRole }: UndoDeclineProps): ReactNode {
+function UndoDeclineForm({ token, children }: { token: string; children: ReactNode }): ReactNode {
   return (
     <form method="post" action={paths.api.declineInvitation(token)} className="grid gap-4">
       <input type="hidden" name="action" value="undo" />
-      <Notice title={t('You can’t make it. Thanks for telling us.')}>
-        {getsNotes ? `${t('We’ll email you the notes.')} ` : ''}
-        {hasRole
-          ? t('You have a role at this event, so you still get its emails.')
-          : t('You’ll get no other email about this event, unless its day or format changes.')}
-      </Notice>
+      {children}
       <SubmitButton variant="secondary" wide>
         {t('Change my answer')}
       </SubmitButton>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InvitationView } from '#lib/events/invitations/view'
 import { perLanguage } from '#lib/language'
@@ -27,13 +28,24 @@ export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView
   )
 }
 
-/** A button that makes this browser forget the saved RSVP, and leads to the RSVP form. Works without JavaScript. */
+export function DeclinedNotice({ getsNotes, hasRole }: NonNullable<InvitationView['declined']>): ReactNode {
+  return (
+    <Notice title={t('You can’t make it. Thanks for telling us.')}>
+      {getsNotes ? `${t('We’ll email you the notes.')} ` : ''}
+      {hasRole
+        ? t('You have a role at this event, so you still get its emails.')
+        : t('You’ll get no other email about this event, unless its day or format changes.')}
+    </Notice>
+  )
+}
+
+/** A button that makes this browser forget its people, and leads to the RSVP form. Works without JavaScript. */
 export function NotYouButton({ slug }: { slug: string }): ReactNode {
   return (
-    <form method="post" action={paths.api.forgetSeat(slug)} className="inline">
+    <ForgetBrowserForm action={paths.api.forgetSeat(slug)} className="inline">
       <button type="submit" className="cursor-pointer whitespace-nowrap underline underline-offset-4">
         {t('Not you?')}
       </button>
-    </form>
+    </ForgetBrowserForm>
   )
 }

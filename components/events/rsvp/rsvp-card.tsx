@@ -11,7 +11,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { RememberedSeat } from '#lib/events/invitations/view'
+import type { InvitationView, RememberedSeat } from '#lib/events/invitations/view'
 import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoCancelPromptTexts } from '#lib/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/rules-guest-state'
@@ -25,7 +25,7 @@ import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.t
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
-import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
+import { DeclinedNotice, InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
@@ -51,6 +51,7 @@ export type RsvpCardProps = {
     roles: readonly EventRole[]
     /** What Undo would restore, if the member canceled their RSVP. */
     undo: UndoView | null
+    declined: InvitationView['declined']
   } | null
   /** The RSVP that a visitor's browser remembers in a cookie. */
   remembered: RememberedSeat | null
@@ -184,6 +185,7 @@ function RsvpCardBody({
           {t('You’ve changed your RSVP too many times this hour. Try again later.')}
         </Notice>
       ) : null}
+      {member.declined ? <DeclinedNotice {...member.declined} /> : null}
       {undo ? (
         <UndoCancelForm event={event} undo={undo} act={member.acts.undo} />
       ) : (

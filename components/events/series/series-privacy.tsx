@@ -9,12 +9,12 @@ import { t } from '#lib/translation/t'
 
 /** Selects instead of checkboxes, because an edit keeps a setting that it leaves out. */
 export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFields }): ReactNode {
-  const { label, hint } = chathamHouseCheckbox()
   return (
     <>
       <SelectField
         {...field('chathamHouse')}
-        {...{ label, hint }}
+        label={chathamHouseCheckbox().label}
+        hint={t('If it applies, no one sees who proposed, wrote, or voted for what.')}
         options={[
           ['off', t('Doesn’t apply')],
           ['on', t('Applies')],
@@ -30,7 +30,9 @@ export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFi
       />
       <SelectField {...field('admission')} label={t('Who can join')} options={Object.entries(admissionLabels())} />
       <p className="field-hint">
-        {t('If your site’s settings are stricter, they apply. An event that has topics never gets less private.')}
+        {t(
+          'A new event gets your site’s settings where those are stricter. An event that has topics never gets less private.',
+        )}
       </p>
     </>
   )

@@ -66,16 +66,22 @@ export type WaitingRow = TopicRef & { title: string; details: string; personId: 
 
 /**
  * The topics that can be carried over to this board, most votes first. If there are too many, those of the latest
- * meetings are kept. `authorId` limits the list to one person's topics.
+ * meetings are kept. `authorId` limits the list to one person's topics. Emails list only the `last` meeting's, since the
+ * group may have discussed an older one under another copy.
  */
-export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
+export async function readTopicsToCarryOver(
+  tx: Tx,
+  boardId: Id,
+  { authorId, from = 'all' }: { authorId?: Id; from?: 'all' | 'last' } = {},
+): Promise<WaitingRow[]> {
+  const where = from === 'last' ? Prisma.sql`AND e."id" = (SELECT previous_event_id(${boardId}::uuid))` : Prisma.empty
   const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const latest = await tx.$queryRaw<(WaitingRow & { votes: number })[]>`
     ${prepared} SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId", ${votes} AS "votes"
     FROM "Event" here JOIN "Event" e ON e."startsAt" < here."startsAt" JOIN "Board" b ON b."id" = e."id"
       JOIN "Topic" t ON t."boardId" = b."id"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
-    WHERE here."id" = ${boardId}::uuid AND ${canCarryOver} AND NOT EXISTS (SELECT 1 ${copies}) ${whose}
+    WHERE here."id" = ${boardId}::uuid AND ${canCarryOver} AND NOT EXISTS (SELECT 1 ${copies}) ${whose} ${where}
     ORDER BY e."startsAt" DESC, e."id", "votes" DESC, t."position" LIMIT ${CARRY_OVER_LIMITS.topics}`
   return latest.toSorted((a, b) => b.votes - a.votes)
 }

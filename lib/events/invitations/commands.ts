@@ -151,10 +151,10 @@ async function queueAnnouncementMailBatch(eventId: string): Promise<boolean> {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false
     const next = await store.markNextRecipientsAnnounced(tx, eventId, announcement.reached, mailBatchSize)
-    const mails = next.map(({ id: subscriptionId, email: to }) => ({
+    const mails = next.map(({ id: subscriptionId, email: to, isFirst }) => ({
       kind: 'event-announced' as const,
       to,
-      payload: { eventId, subscriptionId },
+      payload: { eventId, subscriptionId, isFirst },
     }))
     await enqueueMails(tx, mails, { bulk: true })
     const last = next.length < mailBatchSize

@@ -143,12 +143,13 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
 
 /** This template sends nothing if the subscriber has since unsubscribed or answered, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
-  'event-announced': async ({ eventId, subscriptionId }, to) => {
+  'event-announced': async ({ eventId, subscriptionId, isFirst = false }, to) => {
     const event = await store.findEvent(eventId)
     const recipient = subscriptionId ? { id: subscriptionId, email: to } : null
     const isWanted = !recipient || (await shouldReceiveAnnouncement(eventId, recipient))
     if (!event || !checkMayAnnounceEvent(event, new Date()).ok || !isWanted) {
-      if (recipient) await markNotAnnounced(eventId, to)
+      // So that the overview doesn't count this email, and offers to send it again.
+      if (recipient) await markNotAnnounced(eventId, { email: to, isFirst })
       return null
     }
 

@@ -18,8 +18,10 @@ export async function inviteNewSubscriber(subscriptionId: string): Promise<void>
     if (!(await lockAnnouncement(tx, eventId))) return
 
     const recipient = await markSubscriberAnnounced(tx, eventId, subscriptionId)
-    if (recipient)
-      await enqueueMail(tx, { kind: 'event-announced', to: recipient.email, payload: { eventId, subscriptionId } })
+    if (!recipient) return
+
+    const { email: to, isFirst } = recipient
+    await enqueueMail(tx, { kind: 'event-announced', to, payload: { eventId, subscriptionId, isFirst } })
   })
 }
 

@@ -18,7 +18,13 @@ import {
   listUnannouncedEvents,
   type UnsentCounts,
 } from './store.ts'
-import { type Answer, countInvitees, type Invitee, type InviteeCounts, listByAnswer } from './store-invitees.ts'
+import {
+  countInvitees,
+  type InvitationAnswer,
+  type Invitee,
+  type InviteeCounts,
+  listByAnswer,
+} from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
 
 export type AnnouncementState =
@@ -94,7 +100,7 @@ const maxListedInvitees = 200
 
 /** `people` has only the first of a large group. */
 export type InviteeGroup = {
-  answer: Answer
+  answer: InvitationAnswer
   count: number
   people: Pick<Invitee, 'name' | 'email'>[]
 }

@@ -14,12 +14,12 @@ export type Invitee = Recipient & {
   isSubscriber: boolean
   hasRole: boolean
   isUnanswered: boolean
-  /** Whether they pressed “Can’t make it”, which promises that. An RSVP or a role overrides it. */
+  /** Whether they pressed “Can’t make it”, and have neither an RSVP nor a role. */
   getsNoEmails: boolean
 }
 
 /** SQL for the addresses of an event's organizers, moderators and other people with a role. */
-const roleHoldersSql = (eventId: string | null) => Prisma.sql`(
+export const roleHoldersSql = (eventId: string | null): Prisma.Sql => Prisma.sql`(
   SELECT "email" FROM ${eventOrganizersSql} g WHERE "eventId" = ${eventId}::uuid
   UNION SELECT "email" FROM "ModeratorInvitation" WHERE "eventId" = ${eventId}::uuid
   UNION SELECT "email" FROM "Person" WHERE "id" IN (
@@ -45,10 +45,10 @@ export async function findInvitee(tx: Tx, eventId: string, email: string): Promi
   return invitee ?? null
 }
 
-export type Answer = 'declined' | 'unanswered'
+export type InvitationAnswer = 'declined' | 'unanswered'
 
 /** SQL for the names and addresses of those who can't make it, or who haven't answered. */
-const groupSql = (eventId: string, answer: Answer) =>
+const groupSql = (eventId: string, answer: InvitationAnswer) =>
   answer === 'declined'
     ? Prisma.sql`(SELECT "name", "email" FROM ${cantMakeItSql} c WHERE "eventId" = ${eventId}::uuid)`
     : Prisma.sql`(SELECT "name", "email" FROM ${inviteesSql(eventId)} v WHERE "isUnanswered")`
@@ -56,13 +56,13 @@ const groupSql = (eventId: string, answer: Answer) =>
 export function listByAnswer(
   tx: Tx,
   eventId: string,
-  answer: Answer,
+  answer: InvitationAnswer,
   limit: number,
 ): Promise<Pick<Invitee, 'name' | 'email'>[]> {
   return tx.$queryRaw`SELECT * FROM ${groupSql(eventId, answer)} g ORDER BY "name", "email" LIMIT ${limit}`
 }
 
-export type InviteeCounts = Record<'invited' | Answer, number>
+export type InviteeCounts = Record<'invited' | InvitationAnswer, number>
 
 export async function countInvitees(tx: Tx, eventId: string): Promise<InviteeCounts> {
   const [counts] = await tx.$queryRaw<[InviteeCounts]>`

@@ -1,15 +1,15 @@
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
-import type { Recipient } from './store-invitees.ts'
+import { type Recipient, roleHoldersSql } from './store-invitees.ts'
 
 /**
- * SQL for the active subscribers who haven't answered. Anyone with an RSVP, even a canceled one, already knows about the
+ * SQL for the active subscribers who haven't answered, or have a role. Anyone with an RSVP, even a canceled one, already knows about the
  * event. `i` is their invitation, if they have one.
  */
 const recipientsOf = (eventId: string) => Prisma.sql`
   "Subscription" s LEFT JOIN "Invitation" i ON i."eventId" = ${eventId}::uuid AND i."email" = s."email"
-   WHERE s."endedAt" IS NULL AND i."declinedAt" IS NULL AND NOT EXISTS (
+   WHERE s."endedAt" IS NULL AND (i."declinedAt" IS NULL OR s."email" IN ${roleHoldersSql(eventId)}) AND NOT EXISTS (
     SELECT 1 FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
      WHERE p."email" = s."email" AND r."eventId" = ${eventId}::uuid)`
 
@@ -22,19 +22,22 @@ export async function countAnnouncementRecipients(tx: Tx, eventId: string): Prom
   return rows[0]?.count ?? 0
 }
 
+/** `isFirst` unless another email has invited them. */
+type Announced = Recipient & { isFirst: boolean }
+
 /** Records that the recipients after a given subscription get the announcement, and returns them in id order. */
 export async function markNextRecipientsAnnounced(
   tx: Tx,
   eventId: string,
   after: string | null,
   limit: number,
-): Promise<Recipient[]> {
+): Promise<Announced[]> {
   const rest = after === null ? Prisma.empty : Prisma.sql`AND s."id" > ${after}::uuid`
   return markAnnounced(tx, eventId, Prisma.sql`${rest} ORDER BY s."id" LIMIT ${limit}`)
 }
 
 /** The same for a new subscriber. Null if they have answered, or got it before. */
-export async function markSubscriberAnnounced(tx: Tx, eventId: string, id: string): Promise<Recipient | null> {
+export async function markSubscriberAnnounced(tx: Tx, eventId: string, id: string): Promise<Announced | null> {
   const [recipient] = await markAnnounced(tx, eventId, Prisma.sql`AND s."id" = ${id}::uuid`)
   if (!recipient) return null
 
@@ -42,9 +45,10 @@ export async function markSubscriberAnnounced(tx: Tx, eventId: string, id: strin
   return recipient
 }
 
-function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Recipient[]> {
+function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Announced[]> {
   return tx.$queryRaw`
-    WITH batch AS (SELECT s."id", s."email" FROM ${unannouncedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
+    WITH batch AS (
+        SELECT s."id", s."email", i."email" IS NULL AS "isFirst" FROM ${unannouncedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
       marked AS (
         INSERT INTO "Invitation" ("eventId", "email", "announced") SELECT ${eventId}::uuid, "email", true FROM batch
         ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true),
@@ -54,7 +58,7 @@ function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Reci
 }
 
 /** Takes back that someone got the announcement, so that it can be sent to them again. Idempotent. */
-export function markNotAnnounced(eventId: string, email: string): Promise<void> {
+export function markNotAnnounced(eventId: string, { email, isFirst }: Omit<Announced, 'id'>): Promise<void> {
   return transaction(async (tx) => {
     await lockAnnouncement(tx, eventId)
     const { count } = await tx.invitation.updateMany({
@@ -63,6 +67,7 @@ export function markNotAnnounced(eventId: string, email: string): Promise<void> 
     })
     if (count === 0) return
 
+    if (isFirst) await tx.invitation.deleteMany({ where: { eventId, email, declinedAt: null } })
     await tx.announcement.updateMany({ where: { eventId }, data: { mailed: { decrement: 1 } } })
     await tx.$executeRaw`UPDATE "Subscription" SET "invitedTo" = array_remove("invitedTo", ${eventId}::uuid) WHERE "email" = ${email}`
   })

@@ -22,12 +22,6 @@ export type MessageRecipient = {
 // SQL: the person `p` has not unsubscribed from emails about new events.
 const hasNotUnsubscribed = Prisma.sql`NOT has_unsubscribed(p."email")`
 
-// SQL for the previous event: the latest of the same series if there is one, or else the latest of the site.
-const previousEventSql = (eventId: string | null) => Prisma.sql`
-  (SELECT l."id" FROM "Event" l, "Event" e WHERE e."id" = ${eventId}::uuid AND l."id" <> e."id"
-      AND event_is_published(l) AND l."overAt" < least(e."startsAt", clock_timestamp())
-    ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
-
 // SQL: whether guest `r` attends in the mode `pool`. At a hybrid event without separate seats, guests match both modes.
 const isInPool = (pool: string | null) =>
   pool === null
@@ -37,9 +31,9 @@ const isInPool = (pool: string | null) =>
 
 // SQL for the attendees of the previous event. If it had no check-ins, everyone who had a seat counts.
 const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
-  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${previousEventSql(eventId)}
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = (SELECT previous_event_id(${eventId}::uuid))
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-   WHERE e."id" = ${previousEventSql(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
+   WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid)) AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
 // SQL for the people in an audience, with duplicates. Someone who unsubscribed is included only if they are a guest of
 // this event.

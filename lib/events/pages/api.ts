@@ -11,7 +11,7 @@ import {
   seriesDateActionBody,
   seriesEditBody,
   seriesPreviewBody,
-  seriesPrivacy,
+  seriesPrivacyFields,
   seriesStatusBody,
 } from '#lib/events/series/schema'
 import { operation } from '#lib/http/handler/api-operation'
@@ -190,7 +190,7 @@ const editableSeries = z.strictObject({
   ahead: count,
   publishes: z.boolean(),
   inviteDays: count.nullable(),
-  ...seriesPrivacy.shape,
+  ...seriesPrivacyFields.shape,
   dates: z.array(seriesDate),
 })
 

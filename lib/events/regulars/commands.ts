@@ -3,6 +3,7 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { noSuchSeries } from '#lib/events/rules'
 import { seatOrWaitlistGuest } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
+import { findRsvp } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -82,9 +83,16 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     if ((await store.listRegularsToSeat(tx, eventId, personId)).length === 0) return
 
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
-    const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
+    // Someone who had canceled hears at once, since their last email says that they have no seat.
+    const hadCanceled = (await findRsvp(tx, eventId, personId)) !== null
+    const why = next === eventId || hadCanceled ? ({ regular: true } as const) : ({ later: true } as const)
     // A refusal needs no handling here: it only means that the event no longer takes RSVPs.
     const done = await seatOrWaitlistGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
-    if (done.ok) await store.completeRegularsRsvp(tx, done.value.rsvpId, seats.now)
+    if (!done.ok) return
+
+    const id = done.value.rsvpId
+    await store.copyTimeZoneFromLatestRsvp(tx, id)
+    // Undoing a booking gives back the RSVPs since then, so one that had been canceled counts as made now.
+    if (hadCanceled) await tx.rsvp.update({ where: { id }, data: { createdAt: seats.now } })
   })
 }

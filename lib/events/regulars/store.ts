@@ -50,13 +50,10 @@ export async function listRegularsToSeat(tx: Tx, eventId: string, only?: string)
   return rows.map(({ personId }) => personId)
 }
 
-/**
- * Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. It also dates an RSVP
- * that had been canceled anew, because undoing the booking gives back the RSVPs since then.
- */
-export async function completeRegularsRsvp(tx: Tx, rsvpId: string, now: Date): Promise<void> {
+/** Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. */
+export async function copyTimeZoneFromLatestRsvp(tx: Tx, rsvpId: string): Promise<void> {
   await tx.$executeRaw`
-    UPDATE "Rsvp" r SET "createdAt" = ${now}, "timeZone" = (
+    UPDATE "Rsvp" r SET "timeZone" = (
       SELECT o."timeZone" FROM "Rsvp" o WHERE o."personId" = r."personId" AND o."timeZone" IS NOT NULL
        ORDER BY o."createdAt" DESC LIMIT 1)
      WHERE r."id" = ${rsvpId}::uuid`

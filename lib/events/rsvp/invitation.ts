@@ -77,7 +77,15 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   })
 }
 
-async function readDecline({ eventId, email }: Invited): Promise<InvitationView['declined']> {
+/** A member's answer to their invitation, if they can't make it. */
+export async function getOwnDecline(actor: Actor, eventId: string): Promise<InvitationView['declined']> {
+  return actor.kind === 'member' ? readDecline({ eventId, email: actor.email }) : null
+}
+
+async function readDecline({
+  eventId,
+  email,
+}: Pick<Invited, 'eventId' | 'email'>): Promise<InvitationView['declined']> {
   if (!(await hasDeclined(db(), eventId, email))) return null
 
   const invitee = await findInvitee(db(), eventId, email)

@@ -29,8 +29,11 @@ export async function getRememberedSeat(
 ): Promise<RememberedSeat | null> {
   if (actor.kind !== 'visitor') return null
   const seat = readSeatCookie(cookies, eventId)
+  if (!seat) return findRsvpOfInvitationCookie(cookies, eventId)
+
+  // If the seat has ended, an invitation's cookie may be that of the browser's last user.
   const rsvp = await findActiveRsvp(seat, eventId)
-  if (!seat || !rsvp) return findRsvpOfInvitationCookie(cookies, eventId)
+  if (!rsvp) return null
 
   const joinPath = seat.opensCall ? await findPersonalMeetingPath(eventId, rsvp.personId) : null
   const by = seat.opensCall ? 'seat-cookie' : 'invitation-cookie'

@@ -13,12 +13,12 @@ const day = z.string().refine(isValidDateString, { error: tLater('Enter the date
 const aheadError = tLater('Enter a number from 1 to {max}.', { max: maxEventsAhead })
 
 /** The schemas of a series' privacy settings in answers and exports. */
-export const seriesPrivacy = boardRules.pick({ chathamHouse: true, notesHidden: true, admission: true })
+export const seriesPrivacyFields = boardRules.pick({ chathamHouse: true, notesHidden: true, admission: true })
 
 const privacyFlag = (name: 'chathamHouse' | 'notesHidden') =>
   yesOrNo(tLater('Choose yes or no.'))
     .exactOptional()
-    .describe(seriesPrivacy.shape[name].description ?? '')
+    .describe(seriesPrivacyFields.shape[name].description ?? '')
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   repeat: z.enum(repeats, { error: tLater('Choose how often it repeats.') }),
@@ -37,7 +37,7 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   inviteDays,
   chathamHouse: privacyFlag('chathamHouse'),
   notesHidden: privacyFlag('notesHidden'),
-  admission: seriesPrivacy.shape.admission.exactOptional(),
+  admission: seriesPrivacyFields.shape.admission.exactOptional(),
 })
 
 /** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */

@@ -8,7 +8,7 @@ import { eventRoles } from '#lib/events/roles/rules'
 import { eventStatuses } from '#lib/events/rules-status'
 import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
-import { seriesPrivacy } from '#lib/events/series/schema'
+import { seriesPrivacyFields } from '#lib/events/series/schema'
 import { languageOf } from '#lib/language'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { resourceKindOrder } from '#lib/resources/library/view'
@@ -160,7 +160,7 @@ export const recordSchemas = {
     publishes: flag,
     skipped: z.array(day),
     /** Older exports lack these. */
-    ...seriesPrivacy.exactPartial().shape,
+    ...seriesPrivacyFields.exactPartial().shape,
   }),
   regulars: z.object({ seriesId: id, email, createdAt: instant }),
   events: z.object({
@@ -194,7 +194,7 @@ export const recordSchemas = {
     seriesDate: day.nullable(),
     skippedFrom: z.enum(eventStatuses).nullable().default(null),
     ownFields: list,
-    seriesPrivacy: seriesPrivacy.nullable().default(null),
+    seriesPrivacy: seriesPrivacyFields.nullable().default(null),
     mutedReminders: list,
     inviteNote: text,
     inviteHeld: z.boolean().default(false),

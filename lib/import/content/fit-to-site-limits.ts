@@ -80,7 +80,7 @@ class ItemFitter {
   tags(written: readonly string[]): string[] {
     const all = written.map((tag) => cleanLine(tag.replaceAll(',', ' ')).trim()).filter(hasVisibleText)
     const different = [...Map.groupBy(all, (tag) => tag.toLowerCase()).values()].flatMap(([first]) => first ?? [])
-    const tags = different.filter((tag) => tag.length <= tagLimits.length).slice(0, tagLimits.count)
+    const tags = different.filter((tag) => [...tag].length <= tagLimits.length).slice(0, tagLimits.count)
     const tag = different.find((one) => !tags.includes(one))?.slice(0, 60)
     if (tag) this.changes.push(t('The tag “{tag}” is too long or one too many, so we left it out.', { tag }))
     return tags

@@ -10,23 +10,21 @@ import { textOf } from '#lib/markdown/excerpt'
 import { votesSuffix } from '#lib/notes/text/rules-headings'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { getPreviousEventHighlights, getPreviousEventId, type Highlights } from './queries.ts'
+import { getPreviousEventHighlights, type Highlights } from './queries.ts'
 
 /**
  * An event's topics, then those that are left over from the last meeting. Reads as a visitor, so that hidden and secret topics
  * stay out. A title that was proposed twice comes once.
  */
 export const readTopicTeaser: TopicTeaser = async ({ id }) => {
-  const [board, earlier, lastId, lastTime] = await Promise.all([
+  const [board, leftOver, published, lastTime] = await Promise.all([
     getPublicTopicsOfEvent(visitor, id),
-    readTopicsToCarryOver(db(), id),
-    getPreviousEventId(visitor, id),
+    readTopicsToCarryOver(db(), id, { from: 'last' }),
+    readPublishedTitles(id),
     getPreviousEventHighlights(visitor, id),
   ])
-  const published = await readPublishedTitles(id, lastId)
 
   const proposed = new Set(board?.topics.map(({ title }) => title))
-  const leftOver = earlier.filter(({ boardId }) => boardId === lastId)
   const titles = new Set([...proposed, ...leftOver.map(({ title }) => title)])
 
   return {
@@ -36,11 +34,11 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
 }
 
 /** The titles in the published notes of the last meeting, and of the events from which topics were carried over to this one. */
-async function readPublishedTitles(eventId: string, lastId: string | null): Promise<Set<string>> {
+async function readPublishedTitles(eventId: string): Promise<Set<string>> {
   const notes = await db().$queryRaw<{ tree: Root }[]>`
     SELECT n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
      WHERE n."status" = 'published' AND event_is_public(e) AND e."id" IN (
-       SELECT ${lastId}::uuid UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
+       SELECT previous_event_id(${eventId}::uuid) UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
 
   return new Set(notes.flatMap(({ tree }) => tree.children.flatMap(titlesIn)))
 }

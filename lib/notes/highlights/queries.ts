@@ -36,28 +36,12 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
   return readHighlights(Prisma.sql`${eventId}::uuid`)
 }
 
-/** SQL for the id of the last event that was held before this one, in the same series if possible. */
-function previousEventSql(eventId: string): Prisma.Sql {
-  const last = (among: Prisma.Sql) => Prisma.sql`(
-    SELECT l."id" FROM "Event" l WHERE ${among} AND event_is_published(l) AND l."startsAt" < here."startsAt"
-       AND l."overAt" <= clock_timestamp()
-     ORDER BY l."startsAt" DESC, l."id" LIMIT 1)`
-  return Prisma.sql`(
-    SELECT coalesce(${last(Prisma.sql`l."seriesId" = here."seriesId"`)}, ${last(Prisma.sql`true`)})
-      FROM "Event" here WHERE here."id" = ${eventId}::uuid)`
-}
-
-export async function getPreviousEventId(_actor: Actor, eventId: string): Promise<string | null> {
-  const [{ id }] = await db().$queryRaw<[{ id: string | null }]>`SELECT ${previousEventSql(eventId)} AS "id"`
-  return id
-}
-
 /**
  * The highlights of the previous event. Null if it has no published notes. There is no fallback to an older event, because
  * the page labels the highlights "last time".
  */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
-  return readHighlights(previousEventSql(eventId))
+  return readHighlights(Prisma.sql`(SELECT previous_event_id(${eventId}::uuid))`)
 }
 
 /** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */

@@ -5,11 +5,12 @@ import { cancelEvent, restoreEvent } from '#lib/events/edit/commands'
 import { removeGuest } from '#lib/events/guests/commands'
 import { announceEvent } from '#lib/events/invitations/commands'
 import { getInviteeCounts, getInviteeGroups } from '#lib/events/invitations/queries'
+import { countAnnouncementRecipients } from '#lib/events/invitations/store'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/regulars/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { setInvitationDeclined } from '#lib/events/rsvp/decline-invitation'
-import { getInvitation } from '#lib/events/rsvp/invitation'
+import { getInvitation, getOwnDecline } from '#lib/events/rsvp/invitation'
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { changeAddress } from '#tests/support/change-address'
@@ -158,6 +159,9 @@ it('stops no email to someone with a role, and their page says so', async () => 
   expect(valued(await getInvitation(visitor, await invitationOf(ana))).declined).toMatchObject({ hasRole: true })
   valued(await sendMessage(olga, first, { subscribers: true }))
   expect(await newsFor(ana)).toContain('Mugs')
+
+  await db().invitation.updateMany({ where: { email: ana.email }, data: { announced: false } })
+  expect(await countAnnouncementRecipients(db(), first)).toBe(1)
 })
 
 it('gives way to a later RSVP, and never changes one', async () => {
@@ -186,6 +190,25 @@ it.each(['the invitation', 'their RSVP'])('gives a new regular the seat that the
 
   expect(await db().rsvp.count({ where: { status: 'going' } })).toBe(3)
   expect(await counts()).toMatchObject({ declined: 0 })
+})
+
+it('tells a new regular at once of a later seat that they had canceled', async () => {
+  const { id, second, ana } = await invited()
+  valued(await saveSeatAndCancel(ana, second))
+  await runDueJobs()
+
+  valued(await setOwnRegularStatus(ana, id, 'on'))
+  expect((await mailsTo(ana)).find(({ text }) => text.includes('February 12'))?.subject).toMatch(/^Your seat is saved/)
+})
+
+it('shows a member their own no', async () => {
+  const { olga, first, ana } = await invited()
+  valued(await decline(ana))
+
+  expect([await getOwnDecline(ana, first), await getOwnDecline(olga, first)]).toEqual([
+    { getsNotes: true, hasRole: false },
+    null,
+  ])
 })
 
 it('keeps the no of someone who is a regular already', async () => {

@@ -64,14 +64,24 @@ it('counts the emails of an invitation that still wait, and offers those that we
   await queueAnnouncementMails(first)
   expect(await state()).toMatchObject({ mailed: 1, waiting: 1, late: 0 })
 
-  valued(await cancelEvent(olga, first, 'Wrong button.'))
+  valued(await cancelEvent(olga, first, 'Wrong button.', { emailInvited: true }))
   await runDueJobs()
-  valued(await restoreEvent(olga, first))
+  valued(await restoreEvent(olga, first, { emailInvited: true }))
+  expect(await getInviteeCounts(olga, first)).toMatchObject({ invited: 0, unanswered: 0 })
   expect(await state()).toMatchObject({ mailed: 0, waiting: 0, late: 1 })
 
   valued(await announceEvent(olga, first, { action: 'send-late' }))
   expect(await newsFor(sue)).toEqual(['You’re invited'])
   expect(await state()).toMatchObject({ mailed: 1, waiting: 0, failed: 0, late: 0 })
+})
+
+it('tells someone whom a thank-you invited of a cancellation, although their invitation was dropped', async () => {
+  const { olga, second, ana } = await thanked()
+  valued(await announceEvent(olga, second))
+  await queueAnnouncementMails(second)
+
+  valued(await cancelEvent(olga, second, 'Snow.', { emailInvited: true }))
+  expect(await newsFor(ana)).toEqual(['Thanks for coming', 'Canceled'])
 })
 
 it('counts the button in a thank-you, until its reader unsubscribes', async () => {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { db } from '#lib/db/client'
 import { announceEvent, startAllDueAnnouncements } from '#lib/events/invitations/commands'
 import { getAnnouncement, getTopicsToAccept } from '#lib/events/invitations/queries'
@@ -100,13 +101,18 @@ it.each([
   expect(text).not.toContain(unseen)
 })
 
-it('lists only the topics that are left over from the last meeting', async () => {
-  const { olive, preview } = await scene()
+it('lists only the topics that are left over from the last meeting, also to their author', async () => {
+  const { event, olive, preview } = await scene()
   await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: timesIn(-30) })
+  const { personId } = await db().participant.findFirstOrThrow({ where: { topics: { some: { title: 'Left over' } } } })
+  const toAuthor = () =>
+    buildCarryOverMailBlocks({ personId: personId ?? '', eventId: event.id }, 'https://example.org')
   expect((await preview()).mail.text).toContain('- Left over')
+  expect(await toAuthor()).not.toEqual([])
 
   await endWithNotes(olive, (await anEvent()).id)
   expect((await preview()).mail.text).not.toContain('Left over')
+  expect(await toAuthor()).toEqual([])
 })
 
 it('asks the organizer about new topics before an automatic invitation, and sends those that stay public', async () => {

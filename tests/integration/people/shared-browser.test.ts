@@ -9,14 +9,17 @@ import { POST as forgetRoute } from '#app/api/events/[slug]/rsvps/forget/route'
 import { POST as joinRoute } from '#app/api/join/[token]/route'
 import { POST as signOutRoute } from '#app/api/sign-out/route'
 import { GET as seatRoute } from '#app/seat/[token]/route'
+import { visitor } from '#lib/auth/actor'
 import { cookieName } from '#lib/auth/cookies'
 import { actorOfCookieHeader, sessionCookie } from '#lib/auth/session'
 import { readClaim } from '#lib/board/context/guest-cookie'
 import { getGuestNameToMerge, getSeatOnBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
+import { invitationToken } from '#lib/events/invitations/mail'
 import { seatPathOf } from '#lib/events/meeting-links/meeting-links'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { makeInvitationCookie } from '#lib/http/invitation-cookie'
 import { withRequestContext } from '#lib/http/request-context'
@@ -44,9 +47,18 @@ function keep(line: string): void {
 type Route<Params> = (request: Request, context: { params: Promise<Params> }) => Promise<Response>
 
 /** Sends a GET request, or with a body a POST request. */
-async function send<Params>(route: Route<Params>, params: Params, body?: object, status?: number): Promise<Response> {
+async function send<Params>(
+  route: Route<Params>,
+  params: Params,
+  body?: object,
+  status?: number,
+  query = '',
+): Promise<Response> {
   const headers = { cookie: cookies(), 'content-type': 'application/json' }
-  const request = new Request(env().siteUrl, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
+  const request = new Request(env().siteUrl + query, {
+    headers,
+    ...(body && { method: 'POST', body: JSON.stringify(body) }),
+  })
   const context = { response: { headersSent: true } as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
 
   const response = await withRequestContext(context, () => route(request, { params: Promise.resolve(params) }))
@@ -160,6 +172,16 @@ describe('a guest’s link', () => {
     expect(await getSeatOnBoard(await claim(), boardId)).toEqual(isCanceled ? null : { name: 'Ben', state: 'named' })
   })
 
+  it('doesn’t fall back to the last user’s invitation if its own seat has ended', async () => {
+    const { event, ana, ben } = await aCall()
+    keep(makeInvitationCookie(event, invitationToken(event, ana.member)))
+    valued(await cancelRsvpAsMember(ben.member, event.id))
+    expect(await getRememberedSeat(visitor, cookies(), event.id)).toMatchObject({ name: 'Ana' })
+
+    await send(seatRoute, { token: ben.token })
+    expect(await getRememberedSeat(visitor, cookies(), event.id)).toBeNull()
+  })
+
   it('is remembered until 30 days after the event', async () => {
     const { event, ana, join } = await aCall()
 
@@ -191,4 +213,19 @@ it('merges a closed board’s guest into an account only after “That’s me”
   await join({ merge: true })
   expect(await download()).toContain('My burnout')
   expect(await getGuestNameToMerge(await claim(), boardId)).toBeNull()
+})
+
+it.each([
+  ['guest', 'guest'],
+  ['seat', 'rsvp|seat'],
+])('forgets only this board’s %s after “Keep separate”', async (only, prefixes) => {
+  const call = await aCall()
+  await fillBrowser(call)
+  keep(await sessionCookie(call.ben.member.sessionId))
+  const others = [...jar.keys()].filter((name) => !new RegExp(`-(${prefixes})-${call.boardId}`).test(name))
+  expect(others.length).toBeLessThan(jar.size)
+
+  await send(leaveRoute, { boardId: call.boardId }, {}, 200, `?only=${only}`)
+  expect([...jar.keys()]).toEqual(others)
+  expect(await actorOfCookieHeader(cookies())).toMatchObject({ name: 'Ben' })
 })

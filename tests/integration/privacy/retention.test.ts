@@ -236,3 +236,11 @@ it('deletes the other kinds if one fails, in batches, and then reports the failu
   await purgeExpiredData()
   expect(await count('FormDraft')).toBe(0)
 })
+
+it('keeps a request for the notes of an old event for its whole period', async () => {
+  const { id: eventId } = await anEvent({ startsAt: new Date(0), endsAt: new Date(1000) })
+  await db().notesRequest.create({ data: { id: newId(), eventId, email: 'x@example.org', confirmedAt: new Date() } })
+
+  await purgeExpiredData()
+  expect(await db().notesRequest.count()).toBe(1)
+})

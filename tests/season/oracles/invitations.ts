@@ -9,7 +9,7 @@ import { type Person, rsvpOf, type StoredEvent, type World } from '#tests/season
 export function* invitations({ world, delivered }: Evidence): Iterable<Breach> {
   for (const [person, mail] of delivered) {
     if (mail.kind === 'event-thanks') yield* thankYou(world, mail)
-    yield* approvedTopics(world, person, mail)
+    yield* approvedTopics(world, mail)
 
     for (const event of world.events.filter((one) => isAbout(mail, one))) {
       if (meetingOf(world, event).declined.has(person.name) && !mayFollowDecline(person, mail, event))
@@ -50,11 +50,12 @@ function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterabl
     yield new Breach('Invitations: the topics go to no one with a role', tell(mail))
 }
 
-function* approvedTopics(world: World, person: Person, mail: Mail): Iterable<Breach> {
-  for (const { kind, text, by } of wordsIn(world, [mail.subject, mail.text])) {
+/** This paragraph lists the reader's own left-over topics, which need no approval. */
+const ownTopics = /^Still interested\?.*(?:\n.+)*/m
+
+function* approvedTopics(world: World, mail: Mail): Iterable<Breach> {
+  for (const { kind, text } of wordsIn(world, [mail.subject, mail.text.replace(ownTopics, '')])) {
     if (kind !== 'topic') continue
-    // This part of an email lists the reader's own left-over topics.
-    if (by === person.name && mail.text.includes('Still interested?')) continue
 
     const isPublished = [...world.meetings.values()].some(({ published }) => published.has(text))
     const isAccepted = mail.eventIds.some((id) => meetingOf(world, { id }).accepted.has(text))

@@ -27,6 +27,7 @@ const member = {
   link: null,
   roles: [],
   undo: null,
+  declined: null,
 }
 const rest = {
   past: false,

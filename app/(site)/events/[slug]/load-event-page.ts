@@ -5,6 +5,7 @@ import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links/m
 import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#lib/events/pages/queries'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
+import { getOwnDecline } from '#lib/events/rsvp/invitation'
 import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
@@ -60,6 +61,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     venuePhoto: over ? null : getVenuePhoto(actor, eventForViewer),
     roles: getEventRoles(actor, event.id),
     undo: over ? null : getMyUndoCancelPreview(actor, event),
+    declined: over || event.mine ? null : getOwnDecline(actor, event.id),
     talks: getPublicTalkTopics(actor, stored),
     fromEarlierEvents: over || event.hasNotes ? null : getCarryOversAndLastHighlights(actor, event.id),
     highlights: event.hasNotes ? getHighlights(actor, event.id) : null,

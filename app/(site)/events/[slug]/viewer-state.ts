@@ -88,6 +88,7 @@ function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProp
     // The roles that the member would lose by canceling. Moderators keep their role.
     roles: page.roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
     undo: page.undo,
+    declined: page.declined,
   }
 }
 

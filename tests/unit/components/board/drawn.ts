@@ -1,6 +1,7 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/board-provider.tsx'
+import type { Viewer } from '#components/board/live/store.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
@@ -13,12 +14,19 @@ import { atEvent } from './event.ts'
 await Promise.all([useRunControls.load(), useTableComponents.load()])
 
 /** The server's HTML of a part of the board for one person. `mo` moderates; null sees the public view. */
-export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: ReactNode, now: Instant = noon): string {
+export function drawn(
+  board: Board,
+  who: 'ana' | 'bo' | 'mo' | null,
+  part: ReactNode,
+  now: Instant = noon,
+  seat?: Viewer['seat'],
+): string {
   const moderator = who === 'mo'
   const first = {
     ...{ boardId: '019a0000-0000-7000-8000-000000000000', now, present: 3 },
     viewer: {
       member: who === 'mo' || who === 'bo' ? { id: `person-${who}`, name: who } : null,
+      ...(seat && { seat }),
       moderator,
       going: false,
       organizer: moderator,

@@ -49,6 +49,13 @@ it('says who a guest is on the closed board, and offers to forget them', () => {
   expect([line('ana', discussingTea()), line('bo', closed())]).toEqual(['', ''])
 })
 
+it('says who a guest is on an open board once someone has opened a link that needs a sign-in', () => {
+  const line = createElement(WhoYouAre, { slug: 'tea' })
+  const html = drawn(discussingTea(), 'ana', line, undefined, { name: 'Ben', state: 'needs-sign-in' })
+
+  expect(wordsOf(html)).toBe('You’re here as Ana . I’m someone else')
+})
+
 it('does not ask viewers who have not joined, but shows them the result', () => {
   expect(shownTo(null, closed(), Rating, {})).toBe('')
   const three = rate(rate(rate(closed(), 'ana', 5), 'bo', 2), 'mo', 5)

@@ -1,10 +1,12 @@
 import { leaveBoard } from '#lib/board/api'
 import { handle } from '#lib/http/handler/handle-json-route'
-import { forgetBrowser } from '#lib/people/forget-browser'
+import { forgetBrowser, forgetOneAtEvent } from '#lib/people/forget-browser'
 
-/** Handles “I’m someone else” on a board. */
-export const POST = handle(leaveBoard, async ({ request }) => {
+/** Handles “I’m someone else” on a board, and with `only` “Keep separate”. */
+export const POST = handle(leaveBoard, async ({ request, params: { boardId }, query: { only } }) => {
+  const cookies = only ? forgetOneAtEvent(only, boardId) : await forgetBrowser(request.headers.get('cookie'))
+
   const headers = new Headers({ 'cache-control': 'no-store' })
-  for (const cookie of await forgetBrowser(request.headers.get('cookie'))) headers.append('set-cookie', cookie)
+  for (const cookie of cookies) headers.append('set-cookie', cookie)
   return Response.json({ done: true }, { headers })
 })
