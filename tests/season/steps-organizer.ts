@@ -256,6 +256,10 @@ export const message = step(
 export const tidySubscribers = step('Former subscribers are removed from the list', {}, async ({ world }) => {
   const former = await db().subscription.findMany({ where: { endedAt: { not: null } } })
   for (const { id } of former) valued(await removeSubscriber(world.organizer, id))
+
+  // Their answers to invitations go with them.
+  for (const person of world.people.filter(({ email }) => former.some((one) => one.email === email)))
+    for (const { declined } of world.meetings.values()) declined.delete(person.name)
   return former.length > 0 ? ok(null) : null
 })
 
