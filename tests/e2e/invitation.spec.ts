@@ -39,8 +39,8 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await awaitMail(request, early, /invited: Two taps/)
   const email = await aSubscriber('Ana')
   await page.goto(`/organize/events/${event.id}/messages`)
-  await page.getByRole('link', { name: /^Invite \d+ new/ }).click()
-  await page.getByRole('button', { name: /^Send to \d+ new/ }).click()
+  await page.getByRole('link', { name: /^Invite \d+ more/ }).click()
+  await page.getByRole('button', { name: /^Send to \d+ subscriber/ }).click()
   const mail = await awaitMail(request, email, /invited: Two taps/)
   expect(mail.text).toContain('We have cake.')
 

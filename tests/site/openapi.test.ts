@@ -29,7 +29,7 @@ const needSecret = new Set([
 
 /** Edits come first, because their examples name the first revision. Signing out comes last, since it ends the sessions. */
 function turnOf({ operationId, requestBody }: Operation): number {
-  if (operationId === 'endOwnSession') return 3
+  if (['endOwnSession', 'leaveBoard', 'forgetInvitation'].includes(operationId)) return 3
   // These can delete what the others need.
   if (/^change(?:Event|Series|Resource)Status$/.test(operationId)) return 2
   return JSON.stringify(requestBody?.content['application/json']?.examples ?? {}).includes('"revision":') ? 0 : 1

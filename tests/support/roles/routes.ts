@@ -266,11 +266,6 @@ export const routeRows: Readonly<Record<string, Row>> = {
     at: ({ event }) => `/api/events/${event.slug}/rsvps/my-link`,
     send: () => ({}),
   },
-  'POST api/events/[slug]/rsvps/forget/route.ts': {
-    cells: '200',
-    at: ({ event }) => `/api/events/${event.slug}/rsvps/forget`,
-    send: () => ({}),
-  },
   'POST api/rsvps/[token]/route.ts': { ...all('/api/rsvps/nonsense', 'bad-link'), send: () => ({ action: 'cancel' }) },
   'POST api/join/[token]/route.ts': { ...all('/api/join/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/events/[slug]/notes-requests/route.ts': {
@@ -344,12 +339,17 @@ export const routeRows: Readonly<Record<string, Row>> = {
     id: fresh(),
     name: 'Somebody else',
   })),
-  'POST api/boards/[boardId]/leave/route.ts': board('200', '/leave', () => ({})),
   'POST api/boards/[boardId]/commands/route.ts': board(
     'not-joined 200 200 200 200 200 200',
     '/commands',
     ({ fresh }) => ({ id: fresh(), type: 'propose', title: 'Tea' }),
   ),
-  // Last, since it ends the session that the rows before it use.
+  // Last, since these end the session that the rows before them use.
+  'POST api/boards/[boardId]/leave/route.ts': board('200', '/leave', () => ({})),
+  'POST api/events/[slug]/rsvps/forget/route.ts': {
+    cells: '200',
+    at: ({ event }) => `/api/events/${event.slug}/rsvps/forget`,
+    send: () => ({}),
+  },
   'POST api/sign-out/route.ts': { ...all('/api/sign-out'), send: () => ({}) },
 }
