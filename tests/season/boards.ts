@@ -17,7 +17,7 @@ type WithoutId<Command> = Command extends unknown ? Omit<Command, 'id'> : never
 export type Order = WithoutId<BoardCommandInput>
 
 /** Loads the board's page. */
-export async function look({ user, event }: UserScene): Promise<Result<BoardPage>> {
+export async function look({ user, event }: Pick<UserScene, 'user' | 'event'>): Promise<Result<BoardPage>> {
   return getBoard(await claimOf(user, event), event.id)
 }
 

@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
+import { db } from '#lib/db/client'
+import { look } from '#tests/season/boards'
 import type { Breach } from '#tests/season/breach'
 import { collectMail, type Mail } from '#tests/season/inbox'
 import { checkInvariants } from '#tests/season/invariants'
-import { isClosed, recordMeetings } from '#tests/season/meetings'
+import { isClosed, meetingOf, recordMeetings } from '#tests/season/meetings'
 import { agreement } from '#tests/season/oracles/agreement'
 import { invitations } from '#tests/season/oracles/invitations'
 import { kept } from '#tests/season/oracles/kept'
@@ -52,6 +54,8 @@ const oracles: Oracle[] = [
  * @throws Breach
  */
 export async function check(world: World, actor?: User): Promise<void> {
+  await mergeGuestsOfReopenedBoards(world)
+
   const earlier = world.events
   world.events = await readEvents()
   noteChoices(world, earlier)
@@ -62,6 +66,17 @@ export async function check(world: World, actor?: User): Promise<void> {
   evidence.readings.push(...delivered.flatMap(([person, mail]) => readMail(world, person, mail)))
   recordViews(evidence)
   for (const oracle of oracles) for await (const breach of oracle(evidence)) throw breach
+}
+
+/** Those who signed in while a board was closed load it once it is open again, which merges their guest. */
+async function mergeGuestsOfReopenedBoards(world: World): Promise<void> {
+  for (const event of world.events) {
+    const { unmerged } = meetingOf(world, event)
+    if (unmerged.size === 0 || (await db().board.count({ where: { id: event.id, stage: 'closed' } })) > 0) continue
+
+    for (const user of world.users.filter(({ name }) => unmerged.has(name))) await look({ user, event })
+    unmerged.clear()
+  }
 }
 
 /** Reading is what takes a season's time. So after most steps, only the events that changed are read. */

@@ -147,7 +147,6 @@ export function recordMeetings(world: World): void {
     if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
     if (meeting.before) updateDeclines(world, meeting.before, event)
     if (meeting.before) updateWithdrawals(world, meeting.before, event)
-    if (!isClosed(event)) meeting.unmerged.clear()
     meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)
