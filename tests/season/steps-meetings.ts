@@ -84,7 +84,7 @@ export const lookAndSkip = userStep(
     const skipped = await skip()
     if (!skipped.ok) return skipped
     valued(await restoreSeriesDate(world.organizer, world.seriesId, date))
-    await look({ world, user, event })
+    await look({ user, event })
     await join({ world, user, event }, { watching: true })
     const again = await skip()
     if (!again.ok)

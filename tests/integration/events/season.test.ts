@@ -7,7 +7,7 @@ import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
 
 /** Together they have every kind of step, and the last has a twin. A change to the plan draws other seasons, and may need other seeds. */
-const seeds = [1, 194, 473, 687, 252]
+const seeds = [23, 57, 58, 92]
 
 it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
   const url = await emptyDatabase(inject('database').template)
