@@ -39,6 +39,9 @@ export async function measureLibrary(bench: Bench): Promise<Findings> {
     small: await fillCommunity(bench, await openSite(bench), events / 10),
     large: await fillCommunity(bench, await openSite(bench), events),
   }
+  const opened = await openRelease(bench)
+  const earlier = opened && (await fillCommunity(bench, opened, events))
+
   const visits = 8 * rounds + 1
   const rows: Row[] = []
   bench.say('library: visiting pages')
@@ -50,9 +53,13 @@ export async function measureLibrary(bench: Bench): Promise<Findings> {
     const asked = { figure: 'ratio', atMost: 1.5 } as const
     rows.push(row(`${name}: time`, pairOf('ms', large, small), 'ms', asked))
     rows.push(row(`${name}: size`, pairOf('kB', large, small), 'kB', asked))
+    if (!earlier) continue
+
+    const releases = { ours: sides.large, old: () => visit(earlier, path) }
+    await inTurn(visits, { old: releases.old })
+    const { ours, old } = await inTurn(visits, releases)
+    rows.push(row(`${name}: time; ${release.name}`, pairOf('ms', ours, old), 'ms', null))
   }
-  const earlier = await openRelease(bench)
-  if (earlier) await fillCommunity(bench, earlier, events)
   bench.say('library: searching')
   const count = (number: number) => number.toLocaleString('en')
   return {
