@@ -4,8 +4,8 @@ import { type Event, Prisma } from '#lib/db/generated/client'
 import { type Recipient, roleHoldersSql } from './store-invitees.ts'
 
 /**
- * SQL for the active subscribers who haven't answered, or have a role. Anyone with an RSVP, even a canceled one, already knows about the
- * event. `i` is their invitation, if they have one.
+ * SQL for the active subscribers whom an email may offer a seat: they have no RSVP, not even a canceled one, and haven't
+ * said no, unless they have a role. `i` is their invitation, if they have one.
  */
 const recipientsOf = (eventId: string) => Prisma.sql`
   "Subscription" s LEFT JOIN "Invitation" i ON i."eventId" = ${eventId}::uuid AND i."email" = s."email"
