@@ -3,17 +3,24 @@ import { findLibfaketime } from '#tests/commands/testing/clock'
 import { chooseInTimer, choosePhase } from '#tests/support/board-page'
 import { needs, test } from '#tests/support/browser'
 import { Clock } from '#tests/support/evening/clock'
+import { secondThursdayOf, startMonthlyCommunity, year } from '#tests/support/evening/community'
 import { linkLabeled, pressInMail } from '#tests/support/evening/mailbox'
-import { aPerson, button, enterCall, expectToRead, type Person, press, propose } from '#tests/support/evening/people'
+import {
+  aPerson,
+  button,
+  enterCall,
+  expectToRead,
+  type Person,
+  press,
+  propose,
+  untilSaved,
+} from '#tests/support/evening/people'
 import { type Kind, Tally } from '#tests/support/evening/tally'
 import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/guest'
 import { OwnSite } from '#tests/support/own-site'
-import { unfold } from '#tests/support/site'
 
 // Guests know only the site's address. From there they follow emails and visible buttons, and never reload a page.
 
-/** Always ahead, or browsers would drop cookies as expired. */
-const year = new Date().getFullYear() + 2
 const tonight = (time: string) => new Date(`${secondThursdayOf('02')}T${time}Z`)
 const daysBefore = (days: number) => new Date(+tonight('18:10') - days * 86_400_000)
 
@@ -25,7 +32,7 @@ const lastReminder = /Starting soon.*#2/
 const aboutTopics = /^(Vote on topics|Propose a topic|See the topics)/
 const toCall = /^Join/
 
-const tally = new Tally()
+const tally = new Tally<Person>()
 let site: OwnSite
 let clock: Clock
 let callUrl: string
@@ -90,26 +97,11 @@ test('an online evening of a new community has every number right, on phones and
 })
 
 async function startCommunity() {
-  const { laptop } = olga
-  await laptop.goto('/')
-  await press(laptop, 'Start your own community')
-  await laptop.getByLabel('Community name').fill('Systems Club')
-  await laptop.getByLabel('Your name').fill(olga.name)
-  await laptop.getByRole('main').getByLabel('Your email').fill(olga.email)
-  await press(laptop, 'Start my community')
-
-  await press(laptop, 'Create your first event')
-  await laptop.getByLabel('Title').fill('Coffee #1')
-  await laptop.getByLabel('Date').fill(secondThursdayOf('01'))
-  await laptop.getByLabel('Start', { exact: true }).fill('18:00')
-  await laptop.getByLabel('End', { exact: true }).fill('19:00')
-  await laptop.getByLabel('Format').selectOption('Online')
-  await laptop.getByLabel('Link to join').fill(callUrl)
-  await unfold(laptop, 'Repeat')
-  await laptop.getByLabel('Repeats').selectOption('Every month')
-  await press(laptop, 'Preview dates')
-  await press(laptop, 'Create series')
-  await expectToRead(laptop, 'Series created.')
+  await startMonthlyCommunity(olga, olga.laptop, {
+    title: 'Coffee #1',
+    format: 'Online',
+    where: { 'Link to join': callUrl },
+  })
 }
 
 async function findCommunity() {
@@ -406,12 +398,6 @@ async function rate(person: Person, device: Page, rating: number) {
   await tally.expectOnPage(olga, olga.laptop, 'ratings')
 }
 
-/** The board shows a command before the server has it, and no other screen shows a secret vote. */
-async function untilSaved(device: Page, act: () => Promise<void>) {
-  const [answer] = await Promise.all([device.waitForResponse(/\/commands$/), act()])
-  expect(answer.status()).toBe(200)
-}
-
 function openBoards() {
   const devices = [...tally.here].flatMap((person) =>
     [person.phone, person.laptop].map((device) => ({ person, device })),
@@ -421,10 +407,4 @@ function openBoards() {
 
 async function expectOnOpenBoards(...kinds: Kind[]) {
   for (const { person, device } of openBoards()) await tally.expectOnPage(person, device, ...kinds)
-}
-
-function secondThursdayOf(month: string): string {
-  const day = new Date(`${year}-${month}-08`)
-  while (day.getUTCDay() !== 4) day.setUTCDate(day.getUTCDate() + 1)
-  return day.toISOString().slice(0, 10)
 }

@@ -2,27 +2,40 @@ import { type Browser, type BrowserContextOptions, expect, type Locator, type Pa
 import { awaitMail, type SentMail } from '#tests/support/site'
 import type { Clock } from './clock.ts'
 
-/** Someone with two browsers that share no cookies, and a mailbox. */
-export type Person = {
+/** Someone with a phone and a mailbox. */
+export type Guest = {
   name: string
   email: string
   phone: Page
-  laptop: Page
   /** Waits for an email with such a subject. */
   mail: (subject: RegExp) => Promise<SentMail>
 }
 
-export async function aPerson(name: string, browser: Browser, baseURL: string, clock: Clock): Promise<Person> {
-  const aDevice = async (options: BrowserContextOptions) => {
-    const context = await browser.newContext({ baseURL, reducedMotion: 'reduce', ...options })
-    await clock.add(context)
-    return context.newPage()
-  }
-  const phone = await aDevice({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true })
-  const laptop = await aDevice({ viewport: { width: 1366, height: 768 } })
+/** The same with a second browser, which shares no cookies. */
+export type Person = Guest & { laptop: Page }
 
+type Setting = [browser: Browser, baseURL: string, clock: Clock]
+
+async function aDevice(options: BrowserContextOptions, ...[browser, baseURL, clock]: Setting): Promise<Page> {
+  const context = await browser.newContext({ baseURL, reducedMotion: 'reduce', ...options })
+  await clock.add(context)
+  return context.newPage()
+}
+
+/** It shows what is left of a 390 x 844 screen between a browser's bars. */
+export function aPhone(...setting: Setting): Promise<Page> {
+  return aDevice({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true }, ...setting)
+}
+
+export async function aGuest(name: string, ...setting: Setting): Promise<Guest> {
+  const phone = await aPhone(...setting)
   const email = `${name.toLowerCase()}@example.org`
-  return { name, email, phone, laptop, mail: (subject) => awaitMail(phone.request, email, subject) }
+  return { name, email, phone, mail: (subject) => awaitMail(phone.request, email, subject) }
+}
+
+export async function aPerson(name: string, ...setting: Setting): Promise<Person> {
+  const laptop = await aDevice({ viewport: { width: 1366, height: 768 } }, ...setting)
+  return { ...(await aGuest(name, ...setting)), laptop }
 }
 
 /** The first visible button or link with these words. People can't tell the two apart. */
@@ -52,4 +65,10 @@ export async function propose(device: Page, topic: string): Promise<void> {
   await device.getByLabel('What should we talk about?').fill(topic)
   await press(device, 'Propose')
   await expect(device.getByRole('heading', { name: topic })).toBeVisible()
+}
+
+/** The board shows a command before the server has it, and no other screen shows a secret vote. */
+export async function untilSaved(device: Page, act: () => Promise<void>): Promise<void> {
+  const [answer] = await Promise.all([device.waitForResponse(/\/commands$/), act()])
+  expect(answer.status()).toBe(200)
 }

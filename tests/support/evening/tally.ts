@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import type { SentMail } from '#tests/support/site'
-import type { Person } from './people.ts'
+import type { Guest } from './people.ts'
 
 /** A new community's default. */
 const votesEach = 3
@@ -22,35 +22,39 @@ const wordings = {
 export type Kind = keyof typeof wordings
 
 /** What people did, as the test itself has counted it. Nothing in here comes from the site. */
-export class Tally {
-  readonly subscribers = new Set<Person>()
-  readonly regulars = new Set<Person>()
-  readonly seats = new Set<Person>()
-  readonly came = new Set<Person>()
-  readonly here = new Set<Person>()
-  readonly voters = new Map<string, Set<Person>>()
-  readonly thumbs = new Map<Person, string>()
-  readonly ratings = new Map<Person, number>()
+export class Tally<Someone extends Guest> {
+  readonly subscribers = new Set<Someone>()
+  readonly regulars = new Set<Someone>()
+  readonly seats = new Set<Someone>()
+  readonly came = new Set<Someone>()
+  /** Those who have the board open. */
+  readonly here = new Set<Someone>()
+  /** Those at the table whose phone is locked or offline. */
+  readonly withoutConnection = new Set<Someone>()
+  readonly onPaper = new Set<Someone>()
+  readonly voters = new Map<string, Set<Someone>>()
+  readonly thumbs = new Map<Someone, string>()
+  readonly ratings = new Map<Someone, number>()
   isOver = false
 
-  arrive(person: Person): void {
+  arrive(person: Someone): void {
     this.came.add(person)
     this.here.add(person)
   }
 
-  vote(person: Person, topic: string): void {
+  vote(person: Someone, topic: string): void {
     this.voters.set(topic, new Set(this.voters.get(topic)).add(person))
   }
 
   /** Every number that the page shows must be right, and it must show those of these kinds. */
-  async expectOnPage(reader: Person, device: Page, ...kinds: Kind[]): Promise<void> {
+  async expectOnPage(reader: Someone, device: Page, ...kinds: Kind[]): Promise<void> {
     // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
     const mistakes = async () => this.#mistakesIn(await device.locator('body').innerText(), reader, kinds)
     // Someone who has left counts as here for 20 more seconds.
     await expect.poll(mistakes, { message: `${reader.name} reads ${device.url()}`, timeout: 60_000 }).toEqual([])
   }
 
-  expectInMail(reader: Person, mail: SentMail, ...kinds: Kind[]): void {
+  expectInMail(reader: Someone, mail: SentMail, ...kinds: Kind[]): void {
     expect(this.#mistakesIn(mail.text, reader, kinds), `${reader.name} reads “${mail.subject}”`).toEqual([])
   }
 
@@ -70,7 +74,7 @@ export class Tally {
     expect(shown).toEqual(new Set([...this.voters].map(([title, voters]) => `${title}: ${voters.size}`)))
   }
 
-  #mistakesIn(text: string, reader: Person, required: Kind[]): string[] {
+  #mistakesIn(text: string, reader: Someone, required: Kind[]): string[] {
     const counted = this.#numbersFor(reader)
     return (Object.keys(wordings) as Kind[]).flatMap((kind) => {
       const found = [...text.matchAll(wordings[kind])]
@@ -81,8 +85,9 @@ export class Tally {
     })
   }
 
-  #numbersFor(reader: Person): Record<Kind, number | string> {
-    const done = [...this.here].filter((person) => this.#votesLeftOf(person) === 0)
+  #numbersFor(reader: Someone): Record<Kind, number | string> {
+    const room = this.here.union(this.withoutConnection)
+    const done = [...room].filter((person) => this.#votesLeftOf(person) === 0)
     const stars = [...this.ratings.values()].reduce((sum, rating) => sum + rating, 0)
     return {
       subscribers: this.subscribers.size,
@@ -90,16 +95,16 @@ export class Tally {
       // Afterward, pages show the next event.
       going: this.isOver ? this.regulars.size : this.seats.size,
       here: this.here.size,
-      came: this.came.size,
+      came: this.came.size + this.onPaper.size,
       votesLeft: this.#votesLeftOf(reader) || 'No',
-      doneVoting: `${done.length} of ${this.here.size}`,
-      thumbs: `${this.thumbs.size} of ${this.here.size}`,
+      doneVoting: `${done.length} of ${room.size}`,
+      thumbs: `${this.thumbs.size} of ${room.size}`,
       ratings: this.ratings.size,
       averageRating: (stars / this.ratings.size).toFixed(1),
     }
   }
 
-  #votesLeftOf(person: Person): number {
+  #votesLeftOf(person: Someone): number {
     return votesEach - [...this.voters.values()].filter((voters) => voters.has(person)).length
   }
 }

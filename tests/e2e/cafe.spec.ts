@@ -1,0 +1,437 @@
+import { expect, type Page } from '@playwright/test'
+import { findLibfaketime } from '#tests/commands/testing/clock'
+import { bottomBar, choosePhase } from '#tests/support/board-page'
+import { needs, test } from '#tests/support/browser'
+import { Clock } from '#tests/support/evening/clock'
+import { secondThursdayOf, startMonthlyCommunity, year } from '#tests/support/evening/community'
+import {
+  expectInSight,
+  expectToSee,
+  expectWholeInHeader,
+  keepScreen,
+  tap,
+  typeInto,
+} from '#tests/support/evening/in-sight'
+import { pressInMail } from '#tests/support/evening/mailbox'
+import {
+  aGuest,
+  aPhone,
+  button,
+  expectToRead,
+  type Guest,
+  press,
+  propose,
+  untilSaved,
+} from '#tests/support/evening/people'
+import { Tally } from '#tests/support/evening/tally'
+import { guestWords } from '#tests/support/guest'
+import { OwnSite } from '#tests/support/own-site'
+
+// Eight people at a café table, with seven phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
+
+const tonight = (time: string) => new Date(`${secondThursdayOf('02')}T${time}Z`)
+
+const skew = 'Clock skew war stories'
+const mesh = 'Do we need a service mesh at 20 services?'
+const backpressure = 'Backpressure when Kafka consumers fall behind'
+const failover = 'How do you test <failover> without scaring everyone?'
+const lastReminder = /Starting soon.*#2/
+
+const tally = new Tally<Guest>()
+/** From Organize to the published notes, without her own votes and notes. */
+const moderatorsTaps: string[] = []
+let site: OwnSite
+let clock: Clock
+/** What the QR code says. */
+let scanned: string
+/** Organizes and moderates. */
+let olga: Guest
+/** Comes by her last reminder, and takes the notes. */
+let ana: Guest
+/** His phone is locked for most of the vote. */
+let ben: Guest
+/** Is offline until the vote is over. */
+let chen: Guest
+/** Has her seat in the browser of her mail app, and scans the code with her main one. */
+let dana: Guest
+let danasMailApp: Page
+/** These two walk in. */
+let eli: Guest
+let fay: Guest
+/** Votes on paper, and never uses his phone. */
+let gus: Guest
+
+test.use({ timezoneId: 'UTC', locale: 'en-US' })
+
+test.beforeEach(async ({ browser }) => {
+  const libfaketime = await findLibfaketime()
+  needs('the package faketime', libfaketime)
+
+  site = await OwnSite.prepare('cafe')
+  clock = new Clock(site, libfaketime)
+  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
+
+  const called = (name: string) => aGuest(name, browser, site.url, clock)
+  olga = await called('Olga')
+  ana = await called('Ana')
+  ben = await called('Ben')
+  chen = await called('Chen')
+  dana = await called('Dana')
+  eli = await called('Eli')
+  fay = await called('Fay')
+  gus = await called('Gus')
+  danasMailApp = await aPhone(browser, site.url, clock)
+})
+
+test.afterEach(async ({ browser }) => {
+  await Promise.all(browser.contexts().map((context) => context.close()))
+  await site?.remove()
+  clock?.remove()
+})
+
+test('an evening in a café has every number right, and each step in sight on a phone', async () => {
+  test.setTimeout(1_500_000)
+  await test.step('Olga starts a community, and January leaves two topics', meetInJanuary)
+  await test.step('four guests save seats', saveSeats)
+  await test.step('Dana brings up a left-over topic and votes, in her mail app', voteAhead)
+  await test.step('three guests come by their last reminder', comeByReminder)
+  await test.step('Olga shows the code, and two people walk in', walkIn)
+  await test.step('Dana scans the code, and finds her own seat', findOwnSeat)
+  await test.step('voting waits for a locked phone and an offline one', voteWithoutTwo)
+  await test.step('Gus votes on paper', voteOnPaper)
+  await test.step('the discussion starts, and Chen’s vote is too late', startDiscussion)
+  await test.step('a phone that wrote a note shows each topic', takeNotes)
+  await test.step('the thumb vote counts the same room', voteWithThumbs)
+  await test.step('when no topic fits, Olga starts the closing round', startClosingRound)
+  await test.step('everyone has a takeaway and a rating, and Eli asks for the notes', closeTheHour)
+  await test.step('Olga publishes the notes, and every page says that eight came', publishNotes)
+
+  expect(moderatorsTaps.length, moderatorsTaps.join(', ')).toBeLessThanOrEqual(18)
+})
+
+async function meetInJanuary() {
+  const { phone } = olga
+  await startMonthlyCommunity(olga, phone, {
+    title: 'Distributed Systems Chat #1',
+    format: 'In person',
+    where: { Place: 'Corner Coffee, 201 Main St, Springfield' },
+  })
+
+  await clock.startDay(new Date(`${secondThursdayOf('01')}T18:30Z`))
+  await phone.goto('/')
+  await press(phone, 'Join the board')
+  for (const topic of [skew, mesh]) await untilSaved(phone, () => propose(phone, topic))
+  await choosePhase(phone, 'Closing round…')
+  await untilSaved(phone, () => press(phone, 'Start closing round'))
+  await expectToRead(phone, '2 topics are carried over')
+  await phone.goto('about:blank')
+}
+
+async function saveSeats() {
+  await clock.startDay(new Date(+tonight('12:00') - 3 * 86_400_000))
+
+  for (const guest of [ana, ben, chen, dana]) {
+    const device = guest === dana ? danasMailApp : guest.phone
+    await device.goto('/')
+    await press(device, /^Save (a|my) seat/)
+
+    const form = device.locator('#rsvp')
+    await form.getByLabel('Your name').fill(guest.name)
+    await form.getByLabel('Email', { exact: true }).fill(guest.email)
+    await press(form, guestWords.saveSeat)
+
+    await pressInMail(device, await guest.mail(/Confirm your RSVP/), /confirm/i)
+    await keepScreen(device, '01 guest confirms')
+    await tap(device, /^Confirm/)
+    await expectToSee(device, guestWords.seatSaved)
+    tally.seats.add(guest)
+  }
+}
+
+async function voteAhead() {
+  await pressInMail(danasMailApp, await dana.mail(/seat is saved.*#2/), /^(Vote on topics|Propose a topic)/)
+  await expectToSee(danasMailApp, skew)
+  await expect(danasMailApp.getByText('No topics yet')).toBeHidden()
+  await keepScreen(danasMailApp, '02 guest sees left-over topics')
+
+  await untilSaved(danasMailApp, () => tap(danasMailApp, `Bring up ${skew}`))
+  await expect(button(danasMailApp, `Bring up ${mesh}`)).toBeVisible()
+  await untilSaved(danasMailApp, () => press(danasMailApp, `Vote for ${skew}`))
+  tally.vote(dana, skew)
+  await danasMailApp.goto('about:blank')
+}
+
+async function comeByReminder() {
+  await clock.startDay(tonight('17:05'))
+  for (const guest of tally.seats) await guest.mail(lastReminder)
+  await clock.skipTo(tonight('17:55'))
+
+  for (const guest of [ana, ben, chen]) {
+    await pressInMail(guest.phone, await guest.mail(lastReminder), /board/)
+    await expect(guest.phone).toHaveURL(/\/board$/)
+    await expect(guest.phone.getByLabel('Your name')).toBeHidden()
+    await expectInSight(guest.phone.getByLabel('What should we talk about?'))
+    tally.arrive(guest)
+  }
+
+  await keepScreen(ana.phone, '03 guest arrives')
+  await untilSaved(ana.phone, () => propose(ana.phone, backpressure))
+  await untilSaved(ben.phone, () => propose(ben.phone, failover))
+  await untilSaved(chen.phone, () => press(chen.phone, `Bring up ${mesh}`))
+}
+
+async function walkIn() {
+  await olga.phone.goto('/organize')
+  await keepScreen(olga.phone, '04 moderator in Organize')
+  await moderatorTaps(/^(Open|Join) the board/)
+  tally.arrive(olga)
+  await moderatorTaps('Turn on alerts')
+  await expect.poll(() => olga.phone.evaluate(() => localStorage.getItem('quorum board screen'))).toBe('on')
+  await keepScreen(olga.phone, '05 moderator arrives')
+
+  await moderatorTaps('Menu')
+  await moderatorTaps('Share')
+  const share = olga.phone.getByRole('dialog', { name: 'Share' })
+  await expectInSight(share.getByRole('img', { name: /^QR code/ }))
+  await expect(share.locator('.dialog-body > :first-child').getByRole('img', { name: /^QR code/ })).toBeVisible()
+  await keepScreen(olga.phone, '06 moderator shares')
+  scanned = new URL((await share.locator('.invite-address').getAttribute('href')) ?? '').pathname
+  await moderatorTaps('Close')
+
+  for (const guest of [eli, fay]) {
+    await guest.phone.goto(scanned)
+    await typeInto(guest.phone.getByLabel('Your name'), guest.name)
+    await keepScreen(guest.phone, '07 walk-in gives a name')
+    await tap(guest.phone, guestWords.join)
+    tally.arrive(guest)
+    await tally.expectOnPage(guest, guest.phone, 'here', 'votesLeft')
+  }
+}
+
+async function findOwnSeat() {
+  const { phone } = dana
+  await phone.goto(scanned)
+  await press(phone, `Vote for ${failover}`)
+
+  const sheet = phone.getByRole('dialog')
+  await keepScreen(phone, '08 guest is asked for a name')
+  await tap(sheet, 'I have a seat')
+  await typeInto(sheet.getByLabel('Your email'), dana.email)
+  await keepScreen(phone, '09 guest gives an address')
+  await tap(sheet, 'Email me a code')
+
+  const [code = ''] = /\b\d{3} ?\d{3}\b/.exec((await dana.mail(/sign.?in/i)).text) ?? []
+  await typeInto(sheet.getByLabel('Code'), code)
+  await keepScreen(phone, '10 guest gives the code')
+  await tap(sheet, 'Sign in')
+
+  // One vote is from her mail app, and the other is the press that opened the sheet.
+  tally.arrive(dana)
+  tally.vote(dana, failover)
+  for (const topic of [skew, failover])
+    await expect(button(phone, `Voted. Take back your vote for ${topic}`)).toBeVisible()
+  await tally.expectOnPage(dana, phone, 'here', 'votesLeft')
+}
+
+async function voteWithoutTwo() {
+  await clock.skipTo(tonight('18:06'))
+  await untilSaved(olga.phone, () => moderatorTaps('Start voting'))
+  await expectWholeInHeader(olga.phone, 'You started voting')
+  await expectWholeInHeader(chen.phone, /Voting.*Event ends in 5\d min/)
+
+  await lock(ben)
+  await chen.phone.context().setOffline(true)
+  await press(chen.phone, `Vote for ${mesh}`)
+  await expectWholeInHeader(chen.phone, 'Offline: 1 change waiting')
+  await keepScreen(chen.phone, '11 guest is offline')
+  tally.here.delete(chen)
+  tally.withoutConnection.add(chen)
+
+  await vote(dana, backpressure)
+  await vote(ana, backpressure, failover, skew)
+  await vote(olga, backpressure, failover, mesh)
+  await vote(eli, backpressure, failover, mesh)
+  await vote(fay, backpressure, skew, mesh)
+  await tally.expectOnPage(olga, olga.phone, 'here', 'doneVoting')
+  await expectToSee(olga.phone, '5 of 7 done')
+  await keepScreen(olga.phone, '12 moderator waits for two')
+  await keepScreen(fay.phone, '13 walk-in has voted')
+
+  await unlock(ben)
+  await vote(ben, backpressure, failover, skew)
+  await expectToSee(olga.phone, '6 of 7 done')
+}
+
+async function voteOnPaper() {
+  await moderatorTaps('Menu')
+  await keepScreen(olga.phone, '14 moderator opens the menu')
+  await moderatorTaps('Enter paper votes…')
+  for (const topic of [backpressure, failover, skew]) {
+    await moderatorTaps(`Add a vote for ${topic}`)
+    tally.vote(gus, topic)
+  }
+  await keepScreen(olga.phone, '15 moderator taps paper votes')
+  await moderatorTaps('Save')
+  tally.onPaper.add(gus)
+
+  await expect(olga.phone.getByRole('dialog')).toBeHidden()
+  await expectToSee(olga.phone, '6 of 7 done · 1 on paper')
+  await expectWholeInHeader(olga.phone, /You entered paper votes/)
+}
+
+async function startDiscussion() {
+  await clock.stopAt(tonight('18:35'))
+  await moderatorTaps('Start the discussion')
+  for (const { phone } of tally.here) await expectOnStage(phone, backpressure)
+  await keepScreen(olga.phone, '16 moderator has started')
+
+  await chen.phone.context().setOffline(false)
+  await expectToSee(chen.phone, 'Your vote came too late')
+  await keepScreen(chen.phone, '17 guest was too late')
+  tally.withoutConnection.delete(chen)
+  tally.here.add(chen)
+  await tap(chen.phone, 'OK')
+  for (const { phone } of tally.here) await tally.expectVotesOnPage(phone)
+}
+
+async function takeNotes() {
+  await expect(bottomBar(ana.phone).locator('.button-primary')).toHaveText('Add a note')
+  await keepScreen(ana.phone, '18 guest listens')
+  await tap(ana.phone, 'Add a note')
+  await ana.phone.keyboard.type('Pause the partitions, not the consumer.')
+  await keepScreen(ana.phone, '19 guest types a note')
+  await untilSaved(ana.phone, () => tap(ana.phone, 'Add'))
+  await expectInSight(ana.phone.getByRole('banner').getByText(backpressure))
+
+  await tap(fay.phone, 'Add a note')
+  await fay.phone.keyboard.type('Lag is a time, ')
+  await clock.stopAt(tonight('18:39'))
+  await moderatorTaps('Next topic')
+  for (const { phone } of [olga, ana]) await expectOnStage(phone, failover)
+  await expectWholeInHeader(olga.phone, /You moved on to/)
+
+  // Fay keeps her field, and reads the new topic in the header.
+  await expectInSight(fay.phone.getByRole('banner').getByText(failover))
+  await expectInSight(fay.phone.getByLabel(`Add a note to ${backpressure}`))
+  await fay.phone.keyboard.type('not a count.')
+  await keepScreen(fay.phone, '20 walk-in goes on typing')
+  await untilSaved(fay.phone, () => tap(fay.phone, 'Add a note'))
+}
+
+async function voteWithThumbs() {
+  await lock(ben)
+
+  // After a skip, the site sets its timer again only when the board changes.
+  await clock.stopAt(tonight('18:43:59'))
+  await untilSaved(eli.phone, () => tap(eli.phone, 'Raise hand'))
+  await clock.stopAt(tonight('18:44'))
+
+  for (const guest of [ana, chen, dana, eli, fay]) {
+    await untilSaved(guest.phone, () => tap(guest.phone, 'Thumb up: more time'))
+    tally.thumbs.set(guest, 'up')
+  }
+  await expectToSee(olga.phone, '5 of 7 voted')
+  await keepScreen(olga.phone, '21 moderator sees the thumbs')
+  await keepScreen(fay.phone, '22 walk-in shows a thumb')
+  await expect(button(olga.phone, 'Closing round')).toBeHidden()
+  await moderatorTaps('Add 3 min')
+  await unlock(ben)
+}
+
+async function startClosingRound() {
+  await clock.stopAt(tonight('18:46'))
+  await untilSaved(olga.phone, () => moderatorTaps('Next topic'))
+  await clock.stopAt(tonight('18:57'))
+
+  await expectInSight(button(olga.phone, 'Closing round'))
+  await expect(bottomBar(olga.phone).locator('.button-primary')).toHaveText('Next topic')
+  await keepScreen(olga.phone, '23 moderator has no time left')
+  await moderatorTaps('Closing round')
+  await keepScreen(olga.phone, '24 moderator is asked')
+  await untilSaved(olga.phone, () => moderatorTaps('Start closing round'))
+  tally.isOver = true
+}
+
+async function closeTheHour() {
+  for (const [at, guest] of [ana, ben, chen, dana, fay, eli].entries()) {
+    const { phone } = guest
+    await expectWholeInHeader(phone, 'Closing round')
+    await expectToSee(phone, 'Was the hour worth your time?')
+    await keepScreen(phone, `25 ${guest === eli ? 'walk-in' : 'guest'} in the closing round`)
+    await typeInto(phone.getByRole('textbox', { name: 'What’s your takeaway?' }), `Measure first, said number ${at}.`)
+    await untilSaved(phone, () => tap(phone, 'Add takeaway'))
+
+    const four = phone.getByRole('radio', { name: '4 of 5' })
+    await expectInSight(four)
+    await untilSaved(phone, () => four.tap())
+    tally.ratings.set(guest, 4)
+  }
+  await keepScreen(olga.phone, '26 moderator in the closing round')
+  await keepScreen(dana.phone, '27 guest has a takeaway')
+  await expect(button(dana.phone, 'Email me the notes')).toBeHidden()
+
+  await keepScreen(eli.phone, '28 walk-in has a takeaway')
+  await typeInto(eli.phone.getByLabel('Your email address'), eli.email)
+  await tap(eli.phone, 'Email me the notes')
+  await expectToSee(eli.phone, 'Check your email')
+  await keepScreen(eli.phone, '29 walk-in has asked for the notes')
+}
+
+async function publishNotes() {
+  const { phone } = olga
+  await tally.expectOnPage(olga, phone, 'came')
+  await olga.mail(/^Draft of the notes.*#2/)
+  await moderatorTaps('Edit notes')
+  await keepScreen(phone, '30 moderator edits the notes')
+  await press(phone, 'Save and publish')
+  moderatorsTaps.push('Save and publish')
+  await expectToRead(phone, 'Published. Everyone can read them now.')
+
+  await press(phone, 'Back to the event')
+  await tally.expectOnPage(olga, phone, 'came')
+  await keepScreen(phone, '31 moderator in Overview')
+  for (const name of ['Guests', 'Check-in']) {
+    await press(phone, name)
+    await expect(phone).toHaveTitle(new RegExp(name))
+    await expectToSee(phone, /\b4\b.*\b8\b/)
+    await keepScreen(phone, `32 moderator in ${name}`)
+  }
+
+  for (const guest of tally.seats) {
+    const thanks = await guest.mail(/^Thanks for coming/)
+    tally.expectInMail(guest, thanks)
+    expect(thanks.text).not.toContain('Was the hour worth your time?')
+  }
+}
+
+async function moderatorTaps(name: string | RegExp) {
+  const sheet = olga.phone.getByRole('dialog')
+  await tap((await sheet.isVisible()) ? sheet : olga.phone, name)
+  moderatorsTaps.push(String(name))
+}
+
+async function vote(guest: Guest, ...topics: string[]) {
+  for (const topic of topics) {
+    await untilSaved(guest.phone, () => press(guest.phone, `Vote for ${topic}`))
+    tally.vote(guest, topic)
+  }
+  await expectToSee(guest.phone, /^No votes left$/)
+}
+
+/** A locked phone loses its connection, as a closed page does. */
+async function lock(guest: Guest) {
+  await guest.phone.goto('about:blank')
+  tally.here.delete(guest)
+  tally.withoutConnection.add(guest)
+}
+
+async function unlock(guest: Guest) {
+  await guest.phone.goBack()
+  tally.withoutConnection.delete(guest)
+  tally.here.add(guest)
+}
+
+async function expectOnStage(phone: Page, topic: string) {
+  await expectInSight(phone.getByRole('heading', { name: topic, level: 2 }))
+  await expectInSight(phone.getByRole('img', { name: /minutes.* left/ }))
+}
