@@ -8,8 +8,8 @@ import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { EventLine } from '#components/board/seat/event-line.tsx'
 import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
+import { chathamHouseText } from '#components/site/event-privacy-text.ts'
 import { t } from '#lib/translation/t'
-import { PrivacyNote } from './privacy-note.tsx'
 
 /** The lines above the board that stay true for a while: the way to the event, who you are, and the rule. */
 export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
@@ -32,7 +32,7 @@ export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
       <EventLine event={event} />
       <WhoYouAre slug={event.slug} />
       <EarlyStart />
-      {isChathamHouse ? <PrivacyNote /> : null}
+      {isChathamHouse ? <p className="text-fine text-muted">{chathamHouseText()}</p> : null}
       {children}
     </div>
   )

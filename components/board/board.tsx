@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { BarMiddle, BottomBar } from '#components/board/bar/bar.tsx'
 import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
 import { PopOutProvider } from '#components/board/call/pop-out-provider.tsx'
@@ -17,6 +17,7 @@ import { AllTopicsContext } from '#components/board/parts/render-all-topics-cont
 import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-started-notice.tsx'
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
+import { useScrollToTop } from '#components/board/parts/use-scroll-to-top.ts'
 import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
 import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
@@ -106,7 +107,6 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
   const board = useRef<HTMLDivElement>(null)
   useFocusRecovery(board, contentId)
   useNoteFieldScrollAnchor(board)
-  useScrollToTopOnChange(layout)
 
   const { bar, body } = {
     choosing: { bar: <ChoosingBar />, body: <ChoosingLayout idea={idea} actions={actions} /> },
@@ -134,18 +134,11 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
 
 /** A component of its own, so that what these hooks watch doesn't render the whole board again. */
 function BoardEffects({ idea }: { idea: string }): ReactNode {
+  useScrollToTop(useBoard(layoutOf))
   useShortcuts()
   useLinkTarget(idea)
   useConnectionAnnouncements()
   useReturnedVotesAnnouncement()
   useMarkEarlyVoterDone()
   return null
-}
-
-function useScrollToTopOnChange(layout: Layout): void {
-  const last = useRef(layout)
-  useEffect(() => {
-    if (last.current !== layout) scrollTo(0, 0)
-    last.current = layout
-  }, [layout])
 }

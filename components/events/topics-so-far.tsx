@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { countLeftOversInSight } from '#lib/board/rules/carry-over'
 import { t } from '#lib/translation/t'
 import { BoardLink } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
@@ -37,7 +38,8 @@ export function TopicsSoFar({
   const { topics = [], secret = 0, proposing = true, stage = 'before' } = board ?? {}
   const over = past || stage === 'closed'
   if (topics.length === 0 && over) return null
-  const earlier = proposing && !over ? waiting.slice(0, Math.max(0, Math.min(most, 6) - topics.length)) : []
+  const room = Math.min(countLeftOversInSight(topics.length), Math.max(0, most - topics.length))
+  const earlier = proposing && !over ? waiting.slice(0, room) : []
   const boardLink = board?.live ? null : <BoardLink slug={slug} board={board} variant="secondary" />
   if (topics.length + earlier.length === 0)
     return (

@@ -1,7 +1,7 @@
 import type { Privacy } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
-const chathamHouseText = () => t('Chatham House: share what was said, but not who said it.')
+export const chathamHouseText = (): string => t('Chatham House: share what was said, but not who said it.')
 
 /** The row about the Chatham House Rule on an event's page and its published notes. Empty if the rule doesn't apply. */
 export function privacySummaryRowsOf({ chathamHouse }: Privacy): { label: string; value: string }[] {

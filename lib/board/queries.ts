@@ -7,8 +7,15 @@ import { privateViewOf, viewerAccessOf } from '#lib/board/live/reader'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import { apiViewKindOf } from '#lib/board/rules/policy'
+import { countPeopleInVoting } from '#lib/board/rules/room'
 import { seatNeedsSignIn } from '#lib/board/rules/seat'
-import { findEventByJoinCode, readBoard, readConnectedParticipantIds, type StoredBoard } from '#lib/board/store/read'
+import {
+  findEventByJoinCode,
+  readBoard,
+  readConnectedParticipantIds,
+  readQuorumParticipants,
+  type StoredBoard,
+} from '#lib/board/store/read'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
@@ -43,11 +50,13 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
   const access = viewerAccessOf(board, { ...claim, who }, over)
   const { kind } = access
+  const room = board.phase === 'voting' ? await readQuorumParticipants(db(), boardId, here) : null
   return ok({
     ...viewBoard(board, kind, status === 'cancelled'),
     me: privateViewOf(boardId, board, access),
     kind: apiViewKindOf(kind),
     present: here.length,
+    ...(room && { inRoom: countPeopleInVoting(board, new Set(room)) }),
     here: kind === 'public' ? [] : here,
     now: serverNow(),
     going: who?.going === true,

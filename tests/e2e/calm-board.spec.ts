@@ -120,7 +120,7 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 640, height: 800 
       expect(await heights(), name).toEqual(atFirst)
     }
 
-    for (const name of ['Start voting', 'Start the discussion', 'Start (5 minutes)']) {
+    for (const name of ['Start voting', 'Start the discussion']) {
       await expectStep(name)
       await step.click()
     }
@@ -257,7 +257,7 @@ for (const phase of ['collecting', 'voting'])
     await joinBoardAs(page.getByRole('dialog', { name: 'Join to take part' }), 'Vera')
 
     await expect.poll(board.saved).toMatchObject({ me: { name: 'Vera', topics: [expect.any(String)] } })
-    await expect(page.locator('.topic', { hasText: 'Biscuits' })).toContainText('By you')
+    await expect(page.locator('.topic', { hasText: 'Biscuits' })).toContainText('Your topic')
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 

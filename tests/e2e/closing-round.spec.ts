@@ -54,8 +54,8 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
       await moderate({ type: 'add-line', topicId, kind, text: roomTopics[10 + at + nth] })
     await moderate({ type: 'finish-topic', timeboxId })
   }
-  await choosePhase(page, 'Close the board…')
-  await page.getByRole('button', { name: 'Close board' }).click()
+  await choosePhase(page, 'Closing round…')
+  await page.getByRole('button', { name: 'Start closing round' }).click()
   await expect(field).toBeInViewport()
 
   await test.step('a takeaway survives a reload and a lost connection, and can be changed', async () => {

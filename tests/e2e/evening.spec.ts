@@ -231,9 +231,6 @@ async function finishVoting() {
   await vote(cole, cole.laptop, retries)
   await expectOnOpenBoards('votesLeft')
   await tally.expectOnPage(olga, olga.laptop, 'doneVoting')
-
-  await press(olga.laptop, 'Start the discussion')
-  for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
 }
 
 async function comeLate() {
@@ -254,7 +251,8 @@ async function comeLate() {
 
 async function discuss() {
   await clock.stopAt(tonight('18:20'))
-  await press(olga.laptop, /^Start \(/)
+  await press(olga.laptop, 'Start the discussion')
+  for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
   await addNoteThatAllRead(rita, note)
 }
 
@@ -291,8 +289,8 @@ async function closeBoard() {
   await clock.skipTo(tonight('18:25:30'))
   await expectToRead(olga.laptop, 'of 3 minutes')
   await chooseInTimer(olga.laptop, 'Finish topic')
-  await choosePhase(olga.laptop, 'Close the board…')
-  await untilSaved(olga.laptop, () => press(olga.laptop, 'Close board'))
+  await choosePhase(olga.laptop, 'Closing round…')
+  await untilSaved(olga.laptop, () => press(olga.laptop, 'Start closing round'))
   tally.isOver = true
 
   // Lisa has pressed nothing but Join, and still has a place in the closing round.

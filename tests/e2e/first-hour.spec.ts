@@ -63,7 +63,7 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
   await bar.getByRole('button', { name: 'Add a note' }).click()
   await phone.keyboard.type('Half a th')
   await command({ type: 'finish-topic', timeboxId })
-  await expect(phone.getByText('The moderator will start this topic.')).toBeVisible()
+  await expect(phone.getByText('Waiting for the moderator')).toBeVisible()
   const notes = phone.getByRole('region', { name: 'Notes' })
   await expect(notes.getByLabel('Add a note to Topic 1', { exact: true })).toBeFocused()
   await phone.keyboard.type('ought')

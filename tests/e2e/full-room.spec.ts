@@ -376,8 +376,8 @@ test.describe('a participant on a phone', () => {
 
 test('a practice board never says that its notes are public', async ({ page }) => {
   await page.goto('/practice')
-  await choosePhase(page, 'Close the board…')
-  await button(page, 'Close board').click()
+  await choosePhase(page, 'Closing round…')
+  await button(page, 'Start closing round').click()
   await expect(page.getByLabel('What’s your takeaway?')).toHaveAccessibleDescription(/^Practice notes aren’t saved/)
   await expect(page.getByText(/on the web|On a real board, we’d draft/)).toHaveCount(0)
 })

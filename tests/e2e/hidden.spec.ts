@@ -38,8 +38,8 @@ test('a moderator hides a topic from everyone but its author, and restores it, a
   await expect(more, 'the keyboard keeps its place').toBeFocused()
   await expect(reader.getByRole('heading', { name: 'A rude word' })).toBeVisible()
 
-  await choosePhase(organizer, 'Close the board…')
-  await organizer.getByRole('button', { name: 'Close board' }).click()
+  await choosePhase(organizer, 'Closing round…')
+  await organizer.getByRole('button', { name: 'Start closing round' }).click()
   await expect(reader.getByRole('heading', { name: 'This board is closed.' })).toBeVisible()
   for (const page of [organizer, reader]) await page.getByText('All topics and notes').click()
   await more.click()

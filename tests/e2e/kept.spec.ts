@@ -83,7 +83,7 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   await title.pressSequentially('ought')
   await page.getByRole('button', { name: 'Propose', exact: true }).last().click()
   await expect(page.getByText('Half a thought')).toBeVisible()
-  await expect(page.getByText('By you, anonymously')).toBeVisible()
+  await expect(page.getByText('Your topic, anonymous')).toBeVisible()
   await page.reload()
   await expect(page.getByText('Half a thought')).toBeVisible()
   // Sent text is no longer a draft, and the vote counts once.
@@ -171,5 +171,5 @@ test("a member's first topic survives an outage, and they join before posting an
   await propose.click()
   await page.unroute('**/commands')
   await expect.poll(now, { timeout: 30_000 }).toEqual({ people: 1, topics: 2 })
-  await expect(page.getByText('By you, anonymously')).toBeVisible()
+  await expect(page.getByText('Your topic, anonymous')).toBeVisible()
 })

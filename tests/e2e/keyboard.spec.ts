@@ -153,7 +153,6 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   await hands.left('Voted. Take back your vote for Keys before mice')
 
   await pressInBar('Start the discussion')
-  await pressInBar(/^Start \(/)
   await moderator.left('Finish topic')
   await expect(said(guest)).toContainText('for: Keys before mice')
   await hands.write('Add a note to Keys before mice', 'Tab is a tool')
@@ -194,7 +193,7 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   await moderator.press('g')
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await pressInBar('Finish topic')
-  await moderator.left('Close the board')
+  await moderator.left('Closing round')
 
   await shortenTimeboxes(id, 1)
   const topicId = newId()
@@ -217,7 +216,7 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   await expect(said(guest)).toContainText('Thumbs: 1 more time, 0 either, 0 move on. 3 minutes more.')
   await moderator.left('Pause')
   await pressInBar('Finish topic')
-  await moderator.left('Close the board')
+  await moderator.left('Closing round')
   expect(await voices(page)).toBe(1)
 
   await moderator.to(/^People on this board/, true)

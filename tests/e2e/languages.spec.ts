@@ -57,7 +57,7 @@ const waysToDialogs = [
     'Moderator log',
     'Sounds and alerts',
     'Shortcuts',
-    'Close the board',
+    'Closing round',
   ].map((item) => ['Menu', item]),
   ['More for'],
   ...['Edit', 'Merge', 'Withdraw'].map((item) => ['More for', item]),

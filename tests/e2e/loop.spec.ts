@@ -61,7 +61,6 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(watcher.getByText('2 votes left', { exact: true })).toBeVisible()
 
   await organizer.getByRole('button', { name: 'Start the discussion' }).click()
-  await organizer.getByRole('button', { name: /^Start \(/ }).click()
   const stage = watcher.locator('section.stage')
   await expect(stage.getByRole('heading', { name: 'Queues between friends' })).toBeVisible()
   await visitor.getByLabel('Add a note to Queues between friends').fill('Bound every queue.')
@@ -93,8 +92,8 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await visitor.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
   await expect(organizer.getByRole('heading', { name: 'For another hour', level: 3 })).toBeVisible()
 
-  await choosePhase(organizer, 'Close the board…')
-  await organizer.getByRole('button', { name: 'Close board' }).click()
+  await choosePhase(organizer, 'Closing round…')
+  await organizer.getByRole('button', { name: 'Start closing round' }).click()
   await expect(watcher.getByRole('heading', { name: 'What’s your takeaway?' })).toBeVisible()
   await watcher.getByRole('radio', { name: '4 of 5' }).check()
   await expect(organizer.getByText('1 rating so far')).toBeVisible()

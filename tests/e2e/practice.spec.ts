@@ -10,7 +10,6 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await page.goto('/practice')
   await press('Start voting')
   await press('Start the discussion')
-  await press('Start (0:20)')
   await expect(page.getByText(/^Discussing now/)).toBeVisible()
   const title = (await page.locator('#stage').textContent()) ?? ''
 
@@ -27,8 +26,8 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
 
   await page.getByLabel(`Add a note to ${title}`).fill('Bring more coffee')
   await page.keyboard.press('Enter')
-  await choosePhase(page, 'Close the board…')
-  await press('Close board')
+  await choosePhase(page, 'Closing round…')
+  await press('Start closing round')
   const notes = page.getByRole('region', { name: 'Your notes are ready.' })
   await expect(notes.getByRole('heading', { name: 'Your notes are ready.' })).toBeInViewport()
   // The closing round comes first in the notes, and grows as the simulated people add to it.
@@ -41,8 +40,8 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
 test('the practice board leads an organizer to a new event', async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/practice')
-  await choosePhase(page, 'Close the board…')
-  await page.getByRole('button', { name: 'Close board' }).click()
+  await choosePhase(page, 'Closing round…')
+  await page.getByRole('button', { name: 'Start closing round' }).click()
   await page.getByRole('link', { name: 'Create an event' }).click()
   await expect(page).toHaveURL('/organize/events/new')
 })

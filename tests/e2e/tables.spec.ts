@@ -166,10 +166,10 @@ test('24 people split into three tables, and each runs its own', async ({
     const line = { topicId: topicIds[2 + number], kind: 'takeaway', text: `Table ${number} would start small.` }
     await post(at(number)[0] as APIRequestContext, { type: 'add-line', ...line })
   }
-  await choosePhase(page, 'Close the board…')
+  await choosePhase(page, 'Closing round…')
   await expect(page.getByRole('dialog')).toContainText(/Table 2 is still discussing “.Retry storms.”\./)
   await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet. It stays upcoming')
-  await button(page, 'Close board').click()
+  await button(page, 'Start closing round').click()
   await expect(gus.getByText('Table 2 would start small.').first()).toBeVisible()
   await expect(tablePill(gus)).toHaveCount(0)
   for (const guest of guests) await guest.dispose()

@@ -63,12 +63,14 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
   await expect(page.getByText('Someone has used more votes than that.').last()).toBeVisible()
   await page.keyboard.press('Escape')
   await chooseInMenu(page, 'Enter paper votes…')
-  await page.getByLabel('People voting on paper').fill('2')
-  await page.getByRole('textbox', { name: 'Berries' }).fill('1')
+  await page.getByRole('button', { name: 'Add a vote for Berries' }).click()
+  await page.getByRole('button', { name: 'Add a person' }).click()
+  await expect(page.getByLabel('People voting on paper')).toHaveText('2')
   await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
   await expect(page.getByText('1 on paper')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Start the discussion' }).click()
+  // Unlike the bar's button, this starts no topic.
+  await choosePhase(page, 'Discussing')
   await expect(titles(guest, 'open')).toHaveText(['Apples', 'Berries', 'Cherries'])
   // The cards move when the discussion starts, which would end a drag.
   await expect(page.getByRole('heading', { name: 'To discuss' })).toBeVisible()
@@ -93,8 +95,8 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
   await page.getByRole('button', { name: 'Park Cherries' }).click()
   await expect(titles(guest, 'parked')).toHaveText(['Cherries'])
 
-  await choosePhase(page, 'Close the board…')
-  await page.getByRole('button', { name: 'Close board' }).click()
+  await choosePhase(page, 'Closing round…')
+  await page.getByRole('button', { name: 'Start closing round' }).click()
   await expect(guest.getByText('Your votes: 2')).toBeVisible()
   await expect(guest.locator('.receipt li')).toHaveText(['Berries 2 votes'])
   await guest.context().close()

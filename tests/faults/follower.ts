@@ -28,9 +28,14 @@ export class Follower {
    * @param first - the board as the page received it
    * @param cookie - read at each connection
    */
-  constructor(boardId: Id, { me, present, ...page }: BoardPage, ports: readonly number[], cookie: () => string) {
+  constructor(
+    boardId: Id,
+    { me, present, inRoom, ...page }: BoardPage,
+    ports: readonly number[],
+    cookie: () => string,
+  ) {
     const { kind, here: _here, now: _now, going: _going, checkedIn: _checkedIn, joinCode: _code, ...view } = page
-    this.store = createBoardStore({ view, me, present }, viewer, Date.now)
+    this.store = createBoardStore({ view, me, present, inRoom }, viewer, Date.now)
     this.arrivals.push({ kind: 'snapshot', version: view.version })
     this.#connection = createEventStreamConnection({
       place: formatStreamPosition({ version: view.version, kind }),

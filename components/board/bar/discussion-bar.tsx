@@ -6,7 +6,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { takesPart } from '#components/board/live/people.ts'
 import { notesTopicOf } from '#components/board/live/stage-topics.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { focusNoteField } from '#components/board/parts/focus-fields.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
+import { focusNoteField, noteBeingTyped } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { ThumbVoteBar } from '#components/board/stage/thumb-vote-bar.tsx'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
@@ -44,24 +45,36 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   const isSeated = useBoard(({ table }) => table !== null)
   const tables = useTableComponents()
   const openDialog = useDialog()
+  // At a table, people speak up without a button.
+  const isAtTable = useBoardEvent().mode === 'in-person'
   if (!joined) return null
 
+  const mustChoose = tables && !isSeated
+  const mayRunTable = tables && isSeated && !hasTopic
+  const leadsWithNotes = isAtTable && !mustChoose && !mayRunTable
   return (
     <>
       {hasNotes ? (
-        <Button variant="secondary" className="note-button" onClick={() => focusNoteField()}>
+        <Button variant={leadsWithNotes ? 'primary' : 'secondary'} className="note-button" onClick={addNote}>
           <Icon of={Pencil} size={18} />
           <span className="button-word">{t('Add a note')}</span>
         </Button>
       ) : null}
-      <RaiseHandButton variant="primary" />
-      {tables && !isSeated ? (
+      <RaiseHandButton variant={isAtTable ? 'secondary' : 'primary'} />
+      {mustChoose ? (
         <Button className="run-table" onClick={() => openDialog({ kind: 'choose-table' })}>
           {t('Choose your table')}
         </Button>
       ) : null}
-      {!hasTopic && isSeated && tables ? <tables.RunTableButton variant="primary" /> : null}
+      {mayRunTable ? <tables.RunTableButton variant="primary" /> : null}
       {!hasTopic && !tables ? <p className="bar-hint">{t('Waiting for the moderator')}</p> : null}
     </>
   )
+}
+
+/** Sends the note that is being typed, or else leads to the field. */
+function addNote(): void {
+  const form = noteBeingTyped()?.form
+  if (form) form.requestSubmit()
+  else focusNoteField()
 }

@@ -1,6 +1,6 @@
 'use client'
 
-import { Check, ChevronUp, Minus, Pause, Play, Plus, ThumbsUp, Timer } from 'lucide'
+import { Check, ChevronUp, Minus, Pause, Play, Plus, Speech, ThumbsUp, Timer } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText } from '#components/board/live/labels-and-formatting.ts'
@@ -101,7 +101,8 @@ export function NextSpeakerButton(): ReactNode {
   const name = next ?? speaker
   return (
     <ActionButton action="next-speaker" className="speaker-button" once aria-label={name && `${word}: ${name}`}>
-      {word}
+      <Icon of={Speech} size={18} />
+      <span className="button-word">{word}</span>
     </ActionButton>
   )
 }

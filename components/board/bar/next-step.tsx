@@ -4,15 +4,16 @@ import { ArrowRight } from 'lucide'
 import type { ReactNode } from 'react'
 import { type BoardAction, commandOfAction } from '#components/board/live/actions.ts'
 import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
 import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { startFirstTopic } from '#components/board/live/start-first-topic.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type DialogRequest, useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
-import { useEventEnd } from '#components/board/stage/use-event-end.ts'
+import { useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
@@ -20,7 +21,7 @@ import { usePressGuard } from './use-just-changed.ts'
 
 type Step = { label: string; action: BoardAction } | { label: string; dialog: DialogRequest }
 
-const closeStep = (): Step => ({ label: t('Close the board'), dialog: { kind: 'close' } })
+const closeStep = (): Step => ({ label: t('Closing round'), dialog: { kind: 'close' } })
 
 /** What whoever runs the board or a table does next. Null if they can only wait. */
 export function nextStepOf(state: BoardState): Step | null {
@@ -46,22 +47,28 @@ function topicStepOf(state: BoardState): Step | null {
   }
 }
 
-/** Whether a moderator's discussion has run past the event's end. */
-function useIsTimeToClose(): boolean {
-  const end = useEventEnd(useBoardEvent())
-  const hasEnded = useTimeHasCome(end ?? Number.POSITIVE_INFINITY)
-  return useBoard((state) => isModerator(state) && state.view.phase === 'discussing') && hasEnded
-}
-
-/** The filled button in the bar's corner. After the event's end it closes the board, and going on is the second choice. */
-export function NextStepButton(): ReactNode {
+/** The filled button in the bar's corner, and the one beside it. */
+function useSteps(): { main: Step | null; other: Step | null } {
   const step = useBoard(nextStepOf, hasSameJson)
   const topicStep = useBoard(topicStepOf, hasSameJson)
-  const isTimeToClose = useIsTimeToClose()
+  const mayClose = useBoard((state) => isModerator(state) && state.view.phase === 'discussing')
+  const end = useEventEnd(useBoardEvent())
+  const hasEnded = useTimeHasCome(end ?? Number.POSITIVE_INFINITY)
+  const noTopicFits = useTopicsThatFitBeforeEnd(end)?.fits.length === 0
+
+  if (mayClose && hasEnded) return { main: closeStep(), other: topicStep }
+
+  const isClosingNext = step !== null && 'dialog' in step
+  return { main: step, other: mayClose && noTopicFits && !isClosingNext ? closeStep() : null }
+}
+
+/** The closing round is the second button as soon as no topic fits, and the filled one at the event's end. */
+export function NextStepButton(): ReactNode {
+  const { main, other } = useSteps()
   return (
     <>
-      <StepButton step={isTimeToClose ? topicStep : null} variant="secondary" />
-      <StepButton step={isTimeToClose ? closeStep() : step} variant="primary" />
+      <StepButton step={other} variant="secondary" />
+      <StepButton step={main} variant="primary" />
     </>
   )
 }
@@ -80,8 +87,10 @@ function StepButton({ step, variant }: { step: Step | null; variant: 'primary' |
   const topicId = useBoard(({ view }) => view.current?.topicId)
   const guard = usePressGuard([step?.label, topicId].join())
   const openDialog = useDialog()
+  const live = useBoardLive()
   if (!step) return null
 
+  const startsDiscussion = 'action' in step && step.action === 'phase-discussing'
   return (
     <CommandButton
       once
@@ -89,6 +98,7 @@ function StepButton({ step, variant }: { step: Step | null; variant: 'primary' |
       className={variant === 'primary' ? 'next-step' : 'other-step'}
       command={command}
       onClick={'dialog' in step ? () => openDialog(step.dialog) : undefined}
+      onSaved={startsDiscussion ? () => startFirstTopic(live) : undefined}
       {...guard}
     >
       {step.label}

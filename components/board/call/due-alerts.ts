@@ -24,7 +24,7 @@ const promptTexts = perLanguage(() => ({
   startVoting: t('Start voting'),
   discuss: t('Start the discussion'),
   start: t('Start the next topic'),
-  close: t('Close the board'),
+  close: t('Start closing round'),
   table: t('A table is waiting'),
   takeaway: t('Add your takeaway'),
 }))

@@ -13,7 +13,7 @@ import { watchBoardForAlerts } from './watch-board.ts'
 /** Plays the alerts, updates the tab's title and favicon, and keeps the screen on if enabled. Renders nothing. */
 export function MeetingAlerts(): ReactNode {
   const live = useBoardLive()
-  const discussing = useBoard(({ view }) => view.phase === 'discussing')
+  const isMeeting = useBoard(({ view, underway }) => underway || view.phase === 'discussing')
   const screenOn = useAlertEnabled('screen')
   // A hidden tab also alerts for what is already due: the start of voting may be what made it load this code.
   useEffect(
@@ -22,6 +22,6 @@ export function MeetingAlerts(): ReactNode {
     [live],
   )
   useEffect(() => onUserGesture(unlockAudio), [])
-  useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
+  useEffect(() => (screenOn && isMeeting ? keepScreenOn() : undefined), [screenOn, isMeeting])
   return null
 }

@@ -4,9 +4,10 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import { RaiseHandButton } from '#components/board/bar/raise-hand-button.tsx'
 import { SpeakingQueuePosition } from '#components/board/bar/speaking-turn.tsx'
+import { usePhaseName } from '#components/board/header/use-phase-name.ts'
 import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate, capitalizeFirst, phaseNames } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate, capitalizeFirst } from '#components/board/live/labels-and-formatting.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { nextTopicOf } from '#components/board/live/stage-topics.ts'
@@ -31,7 +32,7 @@ const titleId = 'pop-out-title'
 
 /** The content of the pop-out window `target`: the topic, its timer, the thumbs and the buttons of the discussion. */
 export function PopOut({ target }: { target: Window }): ReactNode {
-  const phase = useBoard(({ view }) => view.phase)
+  const phaseName = usePhaseName()
   const isDiscussing = useBoard(({ view }) => view.phase === 'discussing' && !view.cancelled)
   const controls = useRunControls()
   const main = useRef<HTMLElement>(null)
@@ -42,7 +43,7 @@ export function PopOut({ target }: { target: Window }): ReactNode {
   return createPortal(
     <main ref={main} className="pop-out">
       <header>
-        <ConnectionStatus>{phaseNames()[phase]}</ConnectionStatus>
+        <ConnectionStatus>{phaseName}</ConnectionStatus>
         {isDiscussing ? null : <TimeLeft />}
         {controls ? <controls.UndoIconButton /> : null}
         <Button size="small" variant="quiet" onClick={() => window.focus()}>

@@ -5,7 +5,9 @@ import { t } from '#lib/translation/t'
 export type AlertsResult = 'on' | 'sound-only' | 'blocked'
 
 /** Turns on sound and notifications together, and plays the chime once. Call it during a click. */
-export async function turnOnAlerts(): Promise<AlertsResult> {
+export async function turnOnAlerts({ keepsScreenOn = false } = {}): Promise<AlertsResult> {
+  if (keepsScreenOn && isAlertSupported('screen')) void setAlertEnabled('screen', true)
+
   // Start both before any `await`: browsers allow sound and the permission prompt only during a user gesture.
   const sound = setAlertEnabled('sound', true)
   const notifications = isAlertSupported('notification') && setAlertEnabled('notification', true)

@@ -1,5 +1,6 @@
-import { mayWriteTakeaway, wasClosedInMeeting } from '#components/board/live/closed-board.ts'
+import { mayWriteTakeaway, wasClosedBeforeEvent } from '#components/board/live/closed-board.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { votingProgressOf } from '#components/board/live/people.ts'
 import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
@@ -14,7 +15,7 @@ const unattendedTableMs = 30_000
 /** For this long after the board closed, people are probably still together. */
 const justClosedMs = 15 * 60_000
 
-/** What the viewer must do while their table has no topic: start one, or close the board. */
+/** What the viewer must do while their table has no topic: start one, or the closing round. */
 export function stepBetweenTopicsOf(state: BoardState): 'start' | 'close' | null {
   const { view, me, table, underway } = state
   if (!underway || view.phase !== 'discussing' || view.current || !mayRunDiscussion(state)) return null
@@ -27,11 +28,13 @@ export function stepBetweenTopicsOf(state: BoardState): 'start' | 'close' | null
 }
 
 /** Whether the viewer moderates, and everyone else is done voting. A moderator may choose not to vote. */
-export function shouldEndVoting({ view, me, joined, present, underway }: BoardState): boolean {
+export function shouldEndVoting(state: BoardState): boolean {
+  const { view, me, joined, underway } = state
   if (!underway || view.phase !== 'voting' || !me?.moderator) return false
 
-  const others = joined ? present - 1 : present
-  const othersDone = me.done ? view.done - 1 : view.done
+  const { done, people } = votingProgressOf(state)
+  const others = joined ? people - 1 : people
+  const othersDone = me.done ? done - 1 : done
   return othersDone > 0 && othersDone >= others
 }
 
@@ -60,12 +63,6 @@ function lastProgressAt({ acts }: BoardView, { number, current, round }: TableVi
 
 export function isTakeawayMissing(state: BoardState, now: Instant): boolean {
   return mayWriteTakeaway(state, now) && !state.me?.takeaway && !wasClosedBeforeEvent(state)
-}
-
-function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
-  if (!meeting || view.closedAt === null) return false
-
-  return view.closedAt < Date.parse(meeting.startsAt) && !wasClosedInMeeting({ view }, meeting)
 }
 
 export function isLongAfterClosing({ closedAt }: BoardView, time: Instant): boolean {

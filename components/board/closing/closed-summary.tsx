@@ -42,6 +42,8 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
   const { next } = useBoardEvent()
   const { isEarly, wasHeld } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
+  const hasTakeaway = useBoard(({ me }) => Boolean(me?.takeaway))
+  const notesOffer = wasHeld ? children : null
   return (
     <div className="board-body board-closed">
       {isEarly && !cancelled ? (
@@ -49,8 +51,9 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
         </p>
       ) : null}
-      <ClosingRound wasHeld={wasHeld} />
+      <ClosingRound wasHeld={wasHeld} next={hasTakeaway ? notesOffer : null} />
       <div className="closed-side">
+        {hasTakeaway ? null : notesOffer}
         <TimeSpent />
         <div className="board-folds">
           <AllTopicsAndNotes />
@@ -59,7 +62,6 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
         <BoardOutcomeList />
         {wasHeld ? <RatingResult /> : null}
         {wasHeld ? <NotesStatus place="side" /> : null}
-        {wasHeld ? children : null}
         <NextEventCard next={wasHeld ? next : null} />
       </div>
     </div>

@@ -23,23 +23,26 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
+/** `next` takes the field's place once the viewer's takeaway is sent. */
+type Props = { wasHeld: boolean; next?: ReactNode }
+
 /** The closing round on the café table: asks each participant for one takeaway, and shows them all. */
-export function ClosingRound({ wasHeld }: { wasHeld: boolean }): ReactNode {
+export function ClosingRound({ wasHeld, next }: Props): ReactNode {
   const mayWrite = useMayWriteTakeaway() && wasHeld
   const all = useBoard(({ view }) => view.closing) ?? []
   const ownId = useBoard(({ me }) => me?.takeaway?.id)
   const unrated = useBoard(({ me }) => me?.rating === null && !me.ratedElsewhere)
 
   const asks = mayWrite && !ownId
-  const title = all.length > 0 ? t('Takeaways') : t('This board is closed.')
   const ownFirst = all.toSorted((a, b) => Number(b.id === ownId) - Number(a.id === ownId))
   return (
     <section aria-label={t('Closing round')} data-home="closing-title" className="stage">
       <div className="stage-table closing-table">
         <h2 id="closing-title" tabIndex={-1} className="stage-title heading-tight">
-          {asks ? t('What’s your takeaway?') : title}
+          {titleOf({ asks, offersNotes: Boolean(next), hasTakeaways: all.length > 0 })}
         </h2>
         {asks ? <TakeawayForm /> : null}
+        {next ? <div className="closing-next">{next}</div> : null}
         {mayWrite && ownId && unrated ? (
           <p className="needs-script">
             {tRich('Thank you. One more thing: <link>rate the hour</link>.', { link: <a href="#rate-title" /> })}
@@ -62,6 +65,13 @@ export function ClosingRound({ wasHeld }: { wasHeld: boolean }): ReactNode {
       </div>
     </section>
   )
+}
+
+function titleOf(state: { asks: boolean; offersNotes: boolean; hasTakeaways: boolean }): string {
+  if (state.asks) return t('What’s your takeaway?')
+  if (state.offersNotes) return t('Want the notes?')
+
+  return state.hasTakeaways ? t('Takeaways') : t('This board is closed.')
 }
 
 type TakeawayProps = { takeaway: TakeawayView; seed: string; isOwn: boolean }

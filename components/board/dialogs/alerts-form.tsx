@@ -34,7 +34,7 @@ const alertTexts = perLanguage(
     },
     screen: {
       label: t('Keep screen on'),
-      hint: t('During the discussion, so you don’t miss a thumb vote.'),
+      hint: t('During the event, so you don’t miss a vote.'),
       cannot: t('This browser can’t keep the screen on.'),
     },
   }),

@@ -59,12 +59,12 @@ export function CloseBoardConfirmation({ close }: { close: () => void }): ReactN
     ? ''
     : `${t('This event hasn’t started yet. It stays upcoming, but no one can add topics.')} `
   const effect = t(
-    'This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.',
+    'This closes the board. Everyone can add one takeaway and rate the hour, and we’ll draft the notes. A moderator can reopen the board later.',
   )
   return (
     <Confirmation
       text={early + running + effect}
-      choices={[{ yes: t('Close board'), command: { type: 'set-phase', phase: 'closed', from } }]}
+      choices={[{ yes: t('Start closing round'), command: { type: 'set-phase', phase: 'closed', from } }]}
       variant="primary"
       close={close}
     />

@@ -56,7 +56,7 @@ const titles = perLanguage(() => ({
   paper: t('Paper votes'),
   'reset-votes': t('Reset all votes?'),
   'carry-over': t('Carry over to the next event'),
-  close: t('Close this board?'),
+  close: t('Start the closing round?'),
 }))
 
 export function dialogTitleOf(dialog: DialogRequest, state: BoardState): string {

@@ -36,8 +36,9 @@ export function ShareSheet(): ReactNode {
   )
   const code = useBoard(({ me }) => me?.code)
   const moderator = useBoard(isModerator)
-  // People in a room scan the code from this screen.
-  const [showsQrCode, showQrCode] = useState(mode !== 'online')
+  // People at a table scan the code from this screen.
+  const leadsWithQrCode = mode !== 'online'
+  const [showsQrCode, showQrCode] = useState(false)
   if (!joinAddress)
     return (
       <>
@@ -48,15 +49,20 @@ export function ShareSheet(): ReactNode {
 
   return (
     <>
+      {leadsWithQrCode ? <AddressAndCode address={joinAddress} code={code} withQrCode /> : null}
       <ShareRow icon={LinkIcon} title={t('Link for the chat')} hint={whoCanJoin}>
         <CopyLinkButton address={joinAddress} code={code} />
       </ShareRow>
       <WallRow />
-      {showsQrCode || code ? <AddressAndCode address={joinAddress} code={code} withQrCode={showsQrCode} /> : null}
+      {!leadsWithQrCode && (showsQrCode || code) ? (
+        <AddressAndCode address={joinAddress} code={code} withQrCode={showsQrCode} />
+      ) : null}
       <div className="menu-items">
-        <MenuButton icon={QrCodeIcon} onClick={() => showQrCode(!showsQrCode)}>
-          {showsQrCode ? t('Hide QR code') : t('Show QR code')}
-        </MenuButton>
+        {leadsWithQrCode ? null : (
+          <MenuButton icon={QrCodeIcon} onClick={() => showQrCode(!showsQrCode)}>
+            {showsQrCode ? t('Hide QR code') : t('Show QR code')}
+          </MenuButton>
+        )}
         {moderator ? <AdmissionItems hasCode={code !== undefined} /> : null}
       </div>
       <RefusalMessage place="share" />

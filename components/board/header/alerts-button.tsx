@@ -5,6 +5,7 @@ import { type ReactNode, useSyncExternalStore } from 'react'
 import { alertsResultTexts, turnOnAlerts } from '#components/board/call/turn-on-alerts.ts'
 import { hasBackgroundAlerts, isAlertEnabled, subscribeToAlertSettings } from '#components/board/live/alerts.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { isModerator } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -24,7 +25,8 @@ export function AlertsButton(): ReactNode {
   async function press(): Promise<void> {
     if (isOn) return openDialog({ kind: 'alerts' })
 
-    const result = await turnOnAlerts()
+    // At a table, the moderator's phone is the only clock.
+    const result = await turnOnAlerts({ keepsScreenOn: isModerator(store.get()) })
     const message = alertsResultTexts()[result]
     if (result === 'blocked') store.refuse(boardPlace, { code: 'alerts-blocked', message })
     else store.announce(message)

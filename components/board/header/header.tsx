@@ -6,7 +6,6 @@ import type { ReactNode } from 'react'
 import { BoardMessage } from '#components/board/bar/message.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator, mayReopen } from '#components/board/live/people.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
@@ -27,8 +26,9 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AlertsButton } from './alerts-button.tsx'
+import { usePhaseName } from './use-phase-name.ts'
 
-/** Says where we are: the event, the phase, the table and who is here. */
+/** Says where we are: the event or its running topic, the phase, the table and who is here. */
 export function BoardHeader(): ReactNode {
   const { title } = useBoardEvent()
   const isOpen = useBoard(({ view }) => view.stage !== 'closed')
@@ -41,6 +41,7 @@ export function BoardHeader(): ReactNode {
         <LogoLink />
         <div className="board-name">
           <h1 dir={directionOf(title)}>{title}</h1>
+          <RunningTopic />
           <Subtitle />
           <BoardMessage slot="header" />
         </div>
@@ -86,20 +87,28 @@ function LogoLink(): ReactNode {
   )
 }
 
-function phaseNameOf({ view }: BoardState): string {
-  return view.cancelled ? t('Canceled') : phaseNames()[view.phase]
+/** Takes the title's place in a narrow window, where the stage scrolls away. Screen readers have the stage. */
+function RunningTopic(): ReactNode {
+  const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title)
+  if (!title) return null
+
+  return (
+    <p aria-hidden="true" dir={directionOf(title)} className="header-topic heading">
+      {title}
+    </p>
+  )
 }
 
 function Subtitle(): ReactNode {
   const event = useBoardEvent()
-  const phaseName = useBoard(phaseNameOf)
+  const phaseName = usePhaseName()
   const { practice } = useBoardLive()
   // A browser may spell the day differently from the server.
   const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>
   return (
     <p className="board-subtitle">
       <ConnectionStatus>
-        <span className="truncate">
+        <span>
           <span className="subtitle-phase">{phaseName} · </span>
           {practice ? t('Simulated people, nothing is saved') : <EventTimeStatus event={event} otherwise={day} />}
         </span>
@@ -112,7 +121,7 @@ const phaseOrder: readonly Phase[] = ['collecting', 'voting', 'discussing', 'clo
 
 function PhasePill(): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
-  const phaseName = useBoard(phaseNameOf)
+  const phaseName = usePhaseName()
   const maySwitch = useBoard((state) => (state.view.stage === 'closed' ? mayReopen(state) : isModerator(state)))
   const controls = useRunControls()
   const label = (

@@ -47,7 +47,7 @@ export function PhaseItems(): ReactNode {
         </ActionItem>
       ))}
       <DialogItem icon={Flag} dialog={{ kind: 'close' }}>
-        {t('Close the board…')}
+        {t('Closing round…')}
       </DialogItem>
     </>
   )

@@ -42,7 +42,7 @@ const phaseTexts = perLanguage(() => ({
   collecting: t('The board went back to collecting topics.'),
   voting: t('Voting started.'),
   discussing: t('The discussion started.'),
-  closed: t('The board was closed.'),
+  closed: t('The closing round started.'),
 }))
 
 function describePhaseChange(before: SeenView, after: BoardView): MissedLine | null {

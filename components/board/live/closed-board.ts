@@ -23,3 +23,9 @@ export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {
 export function wasClosedInMeeting({ view }: Pick<BoardState, 'view'>, meeting: Meeting): boolean {
   return view.closedAt !== null && meetingHasOpened(meeting, view.closedAt) && hasDiscussedTopic({ view })
 }
+
+export function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
+  if (!meeting || view.closedAt === null) return false
+
+  return view.closedAt < Date.parse(meeting.startsAt) && !wasClosedInMeeting({ view }, meeting)
+}

@@ -15,6 +15,7 @@ import { createDisconnectionTracker } from './changes-while-away.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
+import { lateVoteRefusalOf } from './late-vote.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { boardPlace } from './places.ts'
 import { createPressTracker } from './press-tracker.ts'
@@ -50,12 +51,12 @@ const settleDelayMs = 60
 
 /** Creates the browser's side of a live board: store, event stream and command outbox. Nothing runs until `start`. */
 export function createBoardLive(
-  { boardId, now, present, viewer, view, me, meeting, publicly, here }: InitialBoardState,
+  { boardId, now, present, inRoom, viewer, view, me, meeting, publicly, here }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
   const clock = createServerClock(server.time, Date.now, now)
-  const store = createBoardStore({ view, me, present, meeting }, viewer, clock.now, fixedTable)
+  const store = createBoardStore({ view, me, present, inRoom, meeting }, viewer, clock.now, fixedTable)
 
   let guestId: Id | null = null
   let hasReachedServer = false
@@ -67,7 +68,8 @@ export function createBoardLive(
     waitForPaint,
     send: server.send,
     onChange: store.setPending,
-    onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
+    onRefused: ({ place, command }, refusal) =>
+      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command),
     onSaved: syncAfterSave,
     storage: server.practice ? null : tabStorage(),
     // Not translated: a key.
@@ -130,6 +132,7 @@ export function createBoardLive(
     me,
     kind: _kind,
     present,
+    inRoom = store.get().inRoom,
     here,
     now: _now,
     going: _going,
@@ -141,7 +144,7 @@ export function createBoardLive(
       store.applySnapshot(view)
       store.applyMe(me)
       const { away, longAway } = store.get()
-      store.setPresence({ present, away, longAway })
+      store.setPresence({ present, inRoom, away, longAway })
       store.setHere(here)
     })
 

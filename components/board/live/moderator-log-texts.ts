@@ -51,7 +51,7 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
     case 'phase-discussing':
       return byYou ? t('You started the discussion') : t('{name} started the discussion', { name })
     case 'phase-closed':
-      return byYou ? t('You closed the board') : t('{name} closed the board', { name })
+      return byYou ? t('You started the closing round') : t('{name} started the closing round', { name })
     case 'reopen':
       return byYou ? t('You reopened the board') : t('{name} reopened the board', { name })
     case 'start-clock':

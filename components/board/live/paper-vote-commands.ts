@@ -12,18 +12,28 @@ export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'pape
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/** The commands that turn the board's current paper votes (maybe newer than the form) into the typed ones. */
-export function paperVoteCommandsFromForm(
-  board: Pick<BoardView, 'paperVoters' | 'topics'>,
-  typed: Pick<FormData, 'get'>,
-): PaperCommand[] {
-  const count = (name: string, now: number): number => {
-    const text = typed.get(name)
-    return typeof text === 'string' ? Number(text.trim()) : now
-  }
-  const now = paperVoteCountsOf(board)
-  const votes = new Map([...now.votes].map(([id, current]) => [id, count(id, current)]))
-  return diffPaperVotesToCommands(now, { voters: count('voters', now.voters), votes })
+/** What a moderator has changed in the form. The board may get other topics and votes while that is open. */
+export type PaperChanges = { voters?: number; votes: ReadonlyMap<Id, number> }
+
+/** The board's paper votes with these changes, and with at least as many people as the votes need. */
+export function paperCountAfter(
+  view: Pick<BoardView, 'paperVoters' | 'topics' | 'settings'>,
+  changes: PaperChanges,
+): PaperCount {
+  const saved = paperVoteCountsOf(view)
+  const votes = new Map([...saved.votes].map(([id, count]) => [id, changes.votes.get(id) ?? count]))
+  return { votes, voters: Math.max(changes.voters ?? saved.voters, paperVotersNeeded(view, votes)) }
+}
+
+/** The fewest people who can have cast `votes`, and the votes that parked topics keep. */
+export function paperVotersNeeded(
+  { topics, settings }: Pick<BoardView, 'topics' | 'settings'>,
+  votes: ReadonlyMap<Id, number>,
+): number {
+  const parked = topics.filter(({ status }) => status === 'parked').map(({ paperVotes = 0 }) => paperVotes)
+  const counts = [...votes.values(), ...parked]
+  const forAll = Math.ceil(counts.reduce((sum, count) => sum + count, 0) / settings.votesEach)
+  return settings.stacking ? forAll : Math.max(forAll, ...counts)
 }
 
 /**

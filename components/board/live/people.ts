@@ -34,3 +34,11 @@ export function mayWriteNotes(state: BoardState): boolean {
 export function mayReopen({ me, view }: BoardState): boolean {
   return view.phase === 'closed' && me?.moderator === true && view.deputyId !== me.id && !view.cancelled
 }
+
+/** How many people are done voting, of those in the room. The room's number can be a few seconds old. */
+export function votingProgressOf({ view, present, inRoom }: Pick<BoardState, 'view' | 'present' | 'inRoom'>): {
+  done: number
+  people: number
+} {
+  return { done: view.done, people: Math.max(inRoom, present, view.done, 1) }
+}

@@ -68,7 +68,8 @@ function voteResetAnnouncement(before: BoardView, after: BoardView): string | nu
 
 function phaseAnnouncement(before: BoardView, after: BoardView): string {
   const words = phaseTexts()[after.phase]
-  if (after.phase === 'closed') return asksForTakeaway(after) ? `${words} ${t('Add your takeaway.')}` : words
+  if (after.phase === 'closed')
+    return asksForTakeaway(after) ? t('The closing round is starting. Add your takeaway.') : words
   if (before.phase !== 'voting') return words
 
   return after.votesHidden

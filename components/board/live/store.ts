@@ -72,6 +72,8 @@ export type BoardState = {
   connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
+  /** How many people voting waits for, as the server last said. Read it with `votingProgressOf`. */
+  inRoom: number
   /** The ids of the participants who had the board open at the last presence refresh. Null before the first refresh. */
   here: readonly Id[] | null
   /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
@@ -100,7 +102,13 @@ export function viewerIdsOf(me: Pick<Me, 'id'> | null, { member }: Pick<Viewer, 
 
 export type BoardStore = ReturnType<typeof createBoardStore>
 
-export type Snapshot = { view: BoardView; me: Me | null; present: number; meeting?: Meeting | undefined }
+export type Snapshot = {
+  view: BoardView
+  me: Me | null
+  present: number
+  inRoom?: number | undefined
+  meeting?: Meeting | undefined
+}
 
 /**
  * Creates the store that holds the board's state in the browser. `now` returns the server's time. `fixedTable` is the
@@ -137,6 +145,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     refusals: {},
     connectionState: 'connecting',
     present: first.present,
+    inRoom: first.inRoom ?? 0,
     here: null,
     away: false,
     longAway: false,
@@ -276,15 +285,17 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     setConnectionState(nextState: ConnectionState): void {
       if (nextState !== state.connectionState) setState({ connectionState: nextState })
     },
-    setPresence({ present, away, longAway = false, meeting: nextMeeting }: Frames['presence']): void {
+    setPresence(frame: Frames['presence']): void {
+      const { present, inRoom = state.inRoom, away, longAway = false, meeting: nextMeeting } = frame
       const meeting =
         nextMeeting && JSON.stringify(nextMeeting) !== JSON.stringify(state.meeting) ? nextMeeting : state.meeting
-      const known = present === state.present && away === state.away && longAway === state.longAway
-      if (known && meeting === state.meeting) return
+      const hasSameCounts = present === state.present && inRoom === state.inRoom
+      if (hasSameCounts && away === state.away && longAway === state.longAway && meeting === state.meeting) return
 
       const hasModeratorLeft = away && !state.away && state.view.stage === 'running'
       setState({
         present,
+        inRoom,
         away,
         longAway,
         meeting,

@@ -36,6 +36,7 @@ export type CommandButtonProps = ComponentProps<typeof Button> & {
   once?: boolean
   /** Also accepts the second click of a double click, which is otherwise ignored. */
   repeatable?: boolean
+  onSaved?: (() => void) | undefined
 }
 
 /** A button that runs one command optimistically, and looks busy until the command is saved. */
@@ -45,6 +46,7 @@ export function CommandButton({
   once = false,
   repeatable = false,
   onClick,
+  onSaved,
   children,
   ...rest
 }: CommandButtonProps): ReactNode {
@@ -61,7 +63,7 @@ export function CommandButton({
 
     onClick?.(event)
     press(draft)
-    if (draft) void run(draft, place)
+    if (draft) void run(draft, place).then(({ ok }) => ok && onSaved?.())
   }
 
   return (

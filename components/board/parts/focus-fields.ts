@@ -17,6 +17,11 @@ export function startProposing(openDialog: (dialog: DialogRequest) => void, idea
   else openDialog({ kind: 'propose', idea })
 }
 
+/** The note field that has the focus and some text. Null if there is none. */
+export function noteBeingTyped(): HTMLTextAreaElement | null {
+  return document.querySelector('.line-form:focus-within textarea:not(:placeholder-shown)')
+}
+
 /** For `mousedown`: a press on a button leaves the focus in a half-written note, so that its writer can go on typing. */
 export function keepFocusInNote(event: { preventDefault(): void }): void {
   if (document.activeElement?.matches('textarea[data-key="line"]:not(:placeholder-shown)')) event.preventDefault()

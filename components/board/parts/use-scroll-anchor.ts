@@ -21,7 +21,9 @@ export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): 
     const resized = new ResizeObserver(() => {
       if (!anchor?.form.contains(document.activeElement)) return
       const top = topOf(anchor.form)
-      if (top !== anchor.top) scrollBy({ top: top - anchor.top, behavior: 'instant' })
+      // A new topic scrolls the page to its top, away from a field that still has the focus.
+      const wasInSight = anchor.top < scrollY + innerHeight
+      if (wasInSight && top !== anchor.top) scrollBy({ top: top - anchor.top, behavior: 'instant' })
       anchor.top = top
     })
     resized.observe(element)

@@ -10,7 +10,6 @@ import { cx } from '#components/ui/cx.ts'
 import { ShareButton } from '#components/ui/share-button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
-import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -21,12 +20,12 @@ export function EventLine({ event }: { event: BoardEvent }): ReactNode {
   const isForViewer = useBoard(({ view, viewer }) => view.stage !== 'closed' && !viewer.moderator)
   if (practice || !isForViewer || meetingHasEnded(event, now)) return null
 
-  return event.hasTime && meetingHasOpened(event, now) ? <WayToCall event={event} /> : <DayAndSeat event={event} />
+  return event.hasTime && meetingHasOpened(event, now) ? <WayToCall event={event} /> : <WayToSeat event={event} />
 }
 
 const rsvpPathOf = ({ slug }: BoardEvent) => `${paths.event(slug)}#rsvp`
 
-function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
+function WayToSeat({ event }: { event: BoardEvent }): ReactNode {
   const hasRsvp = useBoard(({ viewer }) => viewer.hasRsvp)
   const { store } = useBoardLive()
   // During a discussion, the topic and its timer need the room.
@@ -34,8 +33,6 @@ function DayAndSeat({ event }: { event: BoardEvent }): ReactNode {
 
   return (
     <p className="board-line">
-      {/* A browser may spell the day differently from the server. */}
-      <strong suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</strong>
       <a href={rsvpPathOf(event)} className="text-link">
         {hasRsvp || event.rsvpsClosed ? t('Event details') : t('Save a seat')}
       </a>

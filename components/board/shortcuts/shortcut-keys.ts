@@ -110,7 +110,7 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
     key: 'x',
     shift: true,
     action: 'close',
-    description: t('Close the board (asks first)'),
+    description: t('Start the closing round (asks first)'),
     only: 'moderate',
   },
   { group: 'moderating', key: 's', action: 'settings', description: t('Board settings'), only: 'moderate' },

@@ -131,12 +131,11 @@ function useReportCupInSight(): RefObject<HTMLDivElement | null> {
   return place
 }
 
-function whoStartsTextOf(state: BoardState): string {
+/** Null for a guest at the only table, whose bar says that they wait for the moderator. */
+function whoStartsTextOf(state: BoardState): string | null {
   if (mayRunDiscussion(state)) return t('Start when everyone’s ready, or pick another topic.')
 
-  return state.view.tables
-    ? t('Anyone at this table can press “Run this table” and start it.')
-    : t('The moderator will start this topic.')
+  return state.view.tables ? t('Anyone at this table can press “Run this table” and start it.') : null
 }
 
 function BetweenTopics({ hasNext }: { hasNext: boolean }): ReactNode {
@@ -145,7 +144,7 @@ function BetweenTopics({ hasNext }: { hasNext: boolean }): ReactNode {
   const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
   return (
     <div className="stage-edge between-topics">
-      {hasNext ? <p className="text-muted">{whoStarts}</p> : null}
+      {hasNext && whoStarts ? <p className="text-muted">{whoStarts}</p> : null}
       {round ? <LastThumbVoteResult round={round} /> : null}
     </div>
   )

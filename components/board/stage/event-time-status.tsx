@@ -13,7 +13,7 @@ const showStartWithinMs = 12 * 60 * 60 * 1000
 
 type Props = { event: MeetingEnd & { startsAt: string }; otherwise?: ReactNode }
 
-/** Shows "Starts 6:00 PM" from 12 hours ahead, then "Ends 7:00 PM", by the server's clock and the event's time zone. */
+/** Shows "Starts 6:00 PM" from 12 hours ahead, then when the event ends, by the server's clock and the event's time zone. */
 export function EventTimeStatus({ event, otherwise = null }: Props): ReactNode {
   const now = useCurrentMinute()
   const hourCycle = useHourCycle()
@@ -30,13 +30,12 @@ export function EventTimeStatus({ event, otherwise = null }: Props): ReactNode {
   const left = Math.ceil((until - now) / 60_000)
   if (left <= 0) return t('Ended {time}', { time: time(until) })
 
-  const ends = t('Ends {time}', { time: time(until) })
-  if (now < starts) return ends
+  if (now < starts) return t('Event ends {time}', { time: time(until) })
 
   return (
     <>
-      {t('{minutes} min left', { minutes: left })}
-      <span className="hour-end">{` · ${ends}`}</span>
+      {t('Event ends in {minutes} min', { minutes: left })}
+      <span className="hour-end">{` · ${time(until)}`}</span>
     </>
   )
 }

@@ -7,7 +7,7 @@ import { useTableComponents } from '#components/board/tables/lazy-split-room-com
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { t } from '#lib/translation/t'
 import { ChoosingHead } from './choosing-head.tsx'
-import { EarlierTopics } from './earlier-topics.tsx'
+import { EarlierTopics, useLeftOverTopics } from './earlier-topics.tsx'
 import { FoldedTopics, TopicList, useCardSize, useTopicIds } from './list.tsx'
 import { useTopicFilter } from './my-topics-filter.tsx'
 
@@ -16,13 +16,14 @@ export function ChoosingLayout({ idea, actions }: { idea: string; actions: React
   const all = useTopicIds('open')
   const size = useCardSize(all.length)
   const filter = useTopicFilter(all, size)
+  const hasLeftOvers = useLeftOverTopics().inSight.length > 0
   const tables = useTableComponents()
   return (
     <div className="board-body board-choosing">
       {tables ? <tables.TableQuestion /> : null}
       <section aria-label={t('Topics')} data-home="list-open">
         <ChoosingHead idea={idea} filter={filter.control} size={size} />
-        {all.length === 0 ? <NoTopics /> : null}
+        {all.length === 0 && !hasLeftOvers ? <NoTopics /> : null}
         <TopicList ids={filter.ids} size={size} isSortable />
       </section>
       <div className="board-folds">

@@ -9,59 +9,73 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { earlierTopicKey } from '#lib/board/rules/carry-over'
+import { countLeftOversInSight, earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
 import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { TopicHistoryText } from './carried-over-topic-origin.tsx'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
-/** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
-const initialCount = 4
+/** How many topics a folded list shows before "Show more". */
+const foldedCount = 4
 
-/** Lists the topics that earlier events did not get to, each with a button that adds it to this board. */
-export function EarlierTopics(): ReactNode {
-  const { joinOnTyping: joinEarly } = useBoardLive()
+const ownFirst = (a: EarlierTopic, b: EarlierTopic) => Number(b.mine ?? false) - Number(a.mine ?? false)
+
+/**
+ * The left-over topics that the viewer can add to this board: their own first, then those with the most votes.
+ * `inSight` are those that the event's page shows, and beside them the viewer's own.
+ */
+export function useLeftOverTopics(): { all: EarlierTopic[]; inSight: EarlierTopic[] } {
   const { waiting } = useEarlierTopics()
-  const headId = useId()
-  const proposing = useBoard(mayPropose)
+  const proposes = useBoard(mayPropose)
   const here = useBoard(
     ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
     haveSameItems,
   )
-  const empty = useBoard(({ view }) => view.topics.length === 0)
-  const [opened] = useState(empty)
-  const [all, showAll] = useState(false)
-  const left = waiting
-    .filter((topic) => !here.includes(earlierTopicKey(topic)))
-    .toSorted((a, b) => Number(b.mine ?? false) - Number(a.mine ?? false))
-  const shown = all ? left : left.slice(0, initialCount)
-  if (!proposing || left.length === 0) return <RefusalMessage place="earlier" />
+  const count = useBoard(({ view }) =>
+    countLeftOversInSight(view.topics.filter(({ hidden, secret }) => !hidden && !secret).length),
+  )
+
+  const left = proposes ? waiting.filter((topic) => !here.includes(earlierTopicKey(topic))) : []
+  const inSight = count > 0 ? left.filter(({ mine }, at) => mine || at < count) : []
+  return { all: left.toSorted(ownFirst), inSight: inSight.toSorted(ownFirst) }
+}
+
+/** Lists the topics that earlier events did not get to, each with a button that adds it to this board. */
+export function EarlierTopics(): ReactNode {
+  const { joinOnTyping: joinEarly } = useBoardLive()
+  const { all, inSight } = useLeftOverTopics()
+  const headId = useId()
+  const [showsAll, showAll] = useState(false)
+  if (all.length === 0) return <RefusalMessage place="earlier" />
+
+  const first = inSight.length > 0 ? inSight : all.slice(0, foldedCount)
+  const shown = showsAll ? all : first
   return (
     <>
       <RefusalMessage place="earlier" />
       <details
-        className="fold earlier needs-script"
-        open={opened}
+        className="fold earlier"
+        open={inSight.length > 0}
         data-home={headId}
         onToggle={(event) => {
           // Join as soon as the list opens. If the viewer joined only on adding their anonymous topic, the timing would
           // reveal them as its author.
-          if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
+          if (event.currentTarget.open && all.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
         }}
       >
         <summary id={headId}>
-          {t('From earlier events')} · {left.length}
+          {t('From earlier events')} · {all.length}
         </summary>
-        <p className="text-muted">{t('Topics we never got to. Bring yours back, or bring up someone else’s.')}</p>
+        <p className="text-muted">{t('Topics we never got to. Bring one up, so people can vote for it.')}</p>
         <ul className="earlier-list">
           {shown.map((topic) => (
             <EarlierTopicItem key={earlierTopicKey(topic)} topic={topic} />
           ))}
         </ul>
-        {shown.length < left.length ? (
-          <Button size="small" variant="quiet" onClick={() => showAll(true)}>
-            {t('Show {count} more', { count: left.length - shown.length })}
+        {shown.length < all.length ? (
+          <Button size="small" variant="quiet" className="needs-script" onClick={() => showAll(true)}>
+            {t('Show {count} more', { count: all.length - shown.length })}
           </Button>
         ) : null}
       </details>
@@ -95,6 +109,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
       <Button
         size="small"
         variant="secondary"
+        className="needs-script"
         aria-busy={busy}
         aria-label={mine ? t('Bring back {title}', { title }) : t('Bring up {title}', { title })}
         onClick={(event) => {

@@ -3,17 +3,20 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { type Id, votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
-/** A topic's byline: "Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
+/**
+ * A topic's byline: "Ana’s topic", "your topic" or "anonymous". A bare name after the votes would read as a voter’s.
+ * Empty if this viewer may not see the author.
+ */
 export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const isBroughtUp = topic?.carried?.own === false
   const mine = me?.topics.includes(topicId)
-  if (topic?.anonymous) return mine ? t('by you, anonymously') : t('anonymous')
-  if (mine) return isBroughtUp ? t('brought up by you') : t('by you')
+  if (topic?.anonymous) return mine ? t('your topic, anonymous') : t('anonymous')
+  if (mine) return isBroughtUp ? t('brought up by you') : t('your topic')
   const author = index.people.get(topic?.authorId ?? '')
   if (!author) return ''
   const name = bidiIsolate(author.name)
-  return isBroughtUp ? t('brought up by {name}', { name }) : name
+  return isBroughtUp ? t('brought up by {name}', { name }) : t('{name}’s topic', { name })
 }
 
 /** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */

@@ -3,52 +3,61 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
+import {
+  diffPaperVotesToCommands,
+  type PaperChanges,
+  paperCountAfter,
+  paperVoteCountsOf,
+  paperVotersNeeded,
+} from '#components/board/live/paper-vote-commands.ts'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { TextInput } from '#components/ui/field.tsx'
 import { t } from '#lib/translation/t'
+import { CountStepper } from './count-stepper.tsx'
 
-/** The form in which the moderator enters the votes of people without a phone. */
+const place = 'paper'
+
+/** The form in which the moderator taps the votes of people without a phone. */
 export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
-  const { run, store } = useBoardLive()
-  const voters = useBoard((state) => state.view.paperVoters)
+  const { run } = useBoardLive()
+  const view = useBoard((state) => state.view)
   const topics = useBoard((state) => state.view.topics.filter(({ status }) => status === 'open'), haveSameItems)
-  const [error, setError] = useState<{ name: string; message: string } | null>(null)
+  const [changes, setChanges] = useState<PaperChanges>({ votes: new Map() })
+  const count = paperCountAfter(view, changes)
 
-  async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
+  async function save(event: FormEvent): Promise<void> {
     event.preventDefault()
-    const form = event.currentTarget
-    setError(null)
-    for (const command of paperVoteCommandsFromForm(store.get().view, new FormData(form))) {
-      const outcome = await run(command, 'paper')
-      if (outcome.ok) continue
-      const name = 'topicId' in command ? command.topicId : 'voters'
-      setError({ name, message: outcome.refusal.message })
-      form.querySelector<HTMLElement>(`[name="${name}"]`)?.focus()
-      return
-    }
+
+    for (const command of diffPaperVotesToCommands(paperVoteCountsOf(view), count))
+      if (!(await run(command, place)).ok) return
     close()
   }
 
-  const field = (name: string) => ({ scope: 'paper', name, errors: error?.name === name ? [error.message] : [] })
-  const number = { inputMode: 'numeric', autoComplete: 'off', className: 'paper-count' } as const
   return (
-    <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
-      <p className="text-muted">
-        {t('Enter votes for people without a phone. They’re marked as paper votes on the cards.')}
-      </p>
-      <TextInput {...field('voters')} {...number} label={t('People voting on paper')} defaultValue={voters} />
-      {topics.length > 0 ? (
-        <fieldset className="grid gap-3">
-          <legend className="field-label">{t('Their votes')}</legend>
-          {topics.map(({ id, title, paperVotes = 0 }) => (
-            <div key={id} className="paper-topic">
-              <TextInput {...field(id)} {...number} label={<bdi>{title}</bdi>} defaultValue={paperVotes} />
-            </div>
-          ))}
-        </fieldset>
-      ) : null}
-      <div className="flex flex-wrap gap-3">
+    <form className="grid gap-3" onSubmit={(event) => void save(event)}>
+      <p className="text-muted">{t('Tap the votes of people without a phone.')}</p>
+      <div>
+        {topics.map(({ id, title }) => (
+          <CountStepper
+            key={id}
+            label={<bdi>{title}</bdi>}
+            moreLabel={t('Add a vote for {title}', { title })}
+            lessLabel={t('Take off a vote for {title}', { title })}
+            count={count.votes.get(id) ?? 0}
+            onChange={(votes) => setChanges({ ...changes, votes: new Map(changes.votes).set(id, votes) })}
+          />
+        ))}
+      </div>
+      <div className="dialog-foot">
+        <CountStepper
+          label={<b className="font-semibold">{t('People voting on paper')}</b>}
+          moreLabel={t('Add a person')}
+          lessLabel={t('Take off a person')}
+          count={count.voters}
+          least={paperVotersNeeded(view, count.votes)}
+          onChange={(voters) => setChanges({ ...changes, voters })}
+        />
+        <RefusalMessage place={place} />
         <Button type="submit">{t('Save')}</Button>
         <Button variant="secondary" onClick={close}>
           {t('Cancel')}

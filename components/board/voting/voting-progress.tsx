@@ -4,19 +4,11 @@ import { Check, CircleCheck } from 'lucide'
 import type { ReactNode } from 'react'
 import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import type { BoardState } from '#components/board/live/store.ts'
+import { votingProgressOf } from '#components/board/live/people.ts'
 import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
-
-/** How many people are done voting, of those who are here. People who were done and have left still count. */
-export function votingProgressOf({ view, present }: Pick<BoardState, 'view' | 'present'>): {
-  done: number
-  people: number
-} {
-  return { done: view.done, people: Math.max(present, view.done, 1) }
-}
 
 export function VotingProgress(): ReactNode {
   const { done, people } = useBoard(votingProgressOf, hasSameJson)

@@ -155,12 +155,13 @@ export class Hub {
     if (boardIds.length === 0) return
 
     try {
-      for (const { boardId, version, status, revision, hasNotes, awayMs } of await this.#presence.touch(boardIds)) {
+      const rows = await this.#presence.touch(boardIds)
+      for (const { boardId, version, status, revision, hasNotes, awayMs, inRoom } of rows) {
         const room = this.#rooms.get(boardId)
         if (!room) continue
 
         room.noteVersion(version)
-        room.recount()
+        room.noteWhoIsInRoom(inRoom)
         room.noteModeratorAway(awayMs)
 
         const { live } = room

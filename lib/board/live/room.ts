@@ -4,6 +4,7 @@ import { diffMaps } from '#lib/board/model/immutable-maps'
 import { type Board, type Id, meetingHasEnded } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import type { ViewKind } from '#lib/board/rules/policy'
+import { countPeopleInVoting } from '#lib/board/rules/room'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
@@ -51,6 +52,9 @@ export class Room {
   #lastSent: Board | null = null
   #clearTimers: () => void = () => undefined
   #present = 0
+  /** Null until the hub has read it. Until then, browsers keep the number that came with their page. */
+  #idsInRoom: ReadonlySet<Id> | null = null
+  #inRoom: number | null = null
   #away = false
   #longAway = false
 
@@ -93,7 +97,7 @@ export class Room {
     }
 
     this.readers.set(reader, { depart: this.#trackPresence(reader) })
-    if (this.#updatePresentCount(board)) this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
+    if (this.#updateCounts(board)) this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
     this.#handleModeratorReturn(reader, board)
 
     reader.begin(encodeFrame('presence', this.#presenceNow()))
@@ -142,11 +146,15 @@ export class Room {
     this.#flushSoon()
   }
 
-  /** Counts who is connected, and sends the number if it changed. */
-  recount(): void {
+  noteWhoIsInRoom(ids: readonly Id[]): void {
+    this.#idsInRoom = new Set(ids)
+    this.#recount()
+  }
+
+  /** Counts who is connected and who is in the room, and sends the numbers if they changed. */
+  #recount(): void {
     const { board } = this.live
-    if (board && this.#updatePresentCount(board))
-      this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
+    if (board && this.#updateCounts(board)) this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
   }
 
   /**
@@ -309,7 +317,7 @@ export class Room {
       if (!voters || (participant && voters.has(participant.id))) this.#sendTo(reader, board, patches)
       else if (patch && !reader.send(patch)) this.leave(reader)
     }
-    if (!voters) this.recount()
+    if (!voters) this.#recount()
 
     const delayMs = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
@@ -362,17 +370,20 @@ export class Room {
     return this.#presence.arrive(this.live.boardId, participant.id)
   }
 
-  #updatePresentCount(board: Board): boolean {
-    const counts = (id: Id) => board.participants.get(id)?.removedAt === null
-    const present = this.#presence.count(this.live.boardId, counts)
-    const differs = present !== this.#present
+  #updateCounts(board: Board): boolean {
+    const connected = this.#presence.connected(this.live.boardId)
+    const present = [...connected].filter((id) => board.participants.get(id)?.removedAt === null).length
+    const inRoom = this.#idsInRoom && countPeopleInVoting(board, this.#idsInRoom.union(connected))
+
+    const differs = present !== this.#present || inRoom !== this.#inRoom
     this.#present = present
+    this.#inRoom = inRoom
     return differs
   }
 
   #sendPresence(): void {
     const { board } = this.live
-    if (board) this.#updatePresentCount(board)
+    if (board) this.#updateCounts(board)
     this.broadcast(encodeFrame('presence', this.#presenceNow()))
   }
 
@@ -380,6 +391,7 @@ export class Room {
     const { meeting } = this.live
     return {
       present: this.#present,
+      ...(this.#inRoom !== null && { inRoom: this.#inRoom }),
       away: this.#away,
       ...(this.#longAway && { longAway: true }),
       ...(meeting && { meeting }),

@@ -193,17 +193,20 @@ export async function readConnectedParticipantIds(tx: Tx, boardId: Id, here: rea
 }
 
 /**
- * The participants who count for the quorum of a thumb vote. Those connected to this process (`here`) always do.
- * Online, so do those who had the board open in the last minute: the others have left. In a room most phones are asleep,
- * so everyone counts who took part, or had the board open since half an hour before the start.
+ * SQL: whether participant `p` is in the room of event `e`. Online, that is everyone who had the board open in the last
+ * minute: the others have left. At a table most phones are asleep, so it is everyone who took part, or had the board
+ * open since half an hour before the start.
  */
+const isInRoom = Prisma.sql`CASE WHEN e."mode" = 'online'
+  THEN greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
+  ELSE p."attended" OR p."attendedEarly"
+    OR greatest(p."seenAt", p."joinedAt") > least(e."startsAt", clock_timestamp()) - interval '30 minutes' END`
+
+/** The room, for which voting and a thumb vote wait. It always has those who are connected to this process (`here`). */
 export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
-    WHERE p."boardId" = ${boardId}::uuid AND (p."id" = ANY(${here}::uuid[]) OR CASE WHEN e."mode" = 'online'
-      THEN greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
-      ELSE p."attended" OR p."attendedEarly"
-        OR greatest(p."seenAt", p."joinedAt") > least(e."startsAt", clock_timestamp()) - interval '30 minutes' END)`
+    WHERE p."boardId" = ${boardId}::uuid AND (p."id" = ANY(${here}::uuid[]) OR ${isInRoom})`
   return rows.map(({ id }) => id)
 }
 
@@ -245,6 +248,8 @@ export type PresenceRow = {
   revision: number
   hasNotes: boolean
   seen: [participantId: Id, agoMs: number][]
+  /** As `readQuorumParticipants`, except for those who have only just connected. */
+  inRoom: Id[]
 }
 
 /**
@@ -271,6 +276,7 @@ export async function recordPresence(
       (SELECT json_agg(json_build_array(p."id",
           round(extract(epoch FROM clock_timestamp() - p."seenAt") * 1000)::int))
         FROM "Participant" p WHERE p."boardId" = b."id" AND p."removedAt" IS NULL
-          AND p."seenAt" > clock_timestamp() - interval '20 seconds'), '[]') AS "seen"
+          AND p."seenAt" > clock_timestamp() - interval '20 seconds'), '[]') AS "seen",
+      ARRAY(SELECT p."id"::text FROM "Participant" p WHERE p."boardId" = b."id" AND ${isInRoom}) AS "inRoom"
     FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ANY(${boardIds}::uuid[])`
 }

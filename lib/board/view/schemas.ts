@@ -254,6 +254,9 @@ export const boardPage = boardView
     me: me.nullable().describe('What only this participant sees. Null before they have joined.'),
     kind: z.enum(['public', 'participant', 'moderator']).describe('Which view of the board this is.'),
     present: count.describe('How many participants are connected.'),
+    inRoom: count
+      .exactOptional()
+      .describe('During voting: how many participants it waits for, or has counted as `done`. Locked phones count.'),
     here: z.array(id).describe('The connected participants. Empty in the public view.'),
     now: instant.describe('The server’s time, in milliseconds since 1970.'),
     going: z.boolean().describe('Whether this viewer has a confirmed RSVP.'),

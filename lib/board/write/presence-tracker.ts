@@ -42,14 +42,13 @@ export class Presence {
     return [...(this.#rooms.get(boardId)?.here.keys() ?? [])]
   }
 
-  /** How many participants are connected to any process. Includes only those for whom `counts` returns true. */
-  count(boardId: Id, counts: (participantId: Id) => boolean): number {
+  /** The participants who are connected to any process. */
+  connected(boardId: Id): Set<Id> {
     const room = this.#rooms.get(boardId)
-    if (!room) return 0
+    const people = new Set(room?.here.keys())
     const now = performance.now()
-    const people = new Set(room.here.keys())
-    for (const [id, until] of room.seenUntil) if (until > now) people.add(id)
-    return [...people].filter(counts).length
+    for (const [id, until] of room?.seenUntil ?? []) if (until > now) people.add(id)
+    return people
   }
 
   /** Records who is connected to these boards in one statement, and reads who is connected to other processes. */

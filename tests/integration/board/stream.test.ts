@@ -50,6 +50,7 @@ async function viewIn(boardId: string): Promise<BoardView> {
     me: _me,
     kind: _kind,
     present: _present,
+    inRoom: _inRoom,
     here: _here,
     now: _now,
     going: _going,

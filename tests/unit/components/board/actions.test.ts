@@ -66,7 +66,7 @@ it.each([
   ['Start (5 minutes)', { action: 'start-or-pause' }, inPhase('discussing')],
   ['Next topic', { action: 'next-topic' }, discussingTea()],
   ['Finish topic', { action: 'next-topic' }, lastTopic],
-  ['Close the board', { dialog: { kind: 'close' } }, act(lastTopic, mo, { type: 'finish-topic' })],
+  ['Closing round', { dialog: { kind: 'close' } }, act(lastTopic, mo, { type: 'finish-topic' })],
 ])('has "%s" as the moderator’s next step', (label, step, board) => {
   expect(nextStepOf(stateOf('mo', board))).toEqual({ label, ...step })
 })

@@ -122,6 +122,19 @@ it.each([
   expect(await propose()).toMatchObject({ ok: true })
 })
 
+it.each([
+  ['not-voting', 'Your vote came too late, so it didn’t count.'],
+  ['no-votes-left', 'From the server'],
+])('after the server refuses a vote with %s, says: %s', async (code, message) => {
+  const refusal = () => Response.json({ code, title: 'From the server' }, { status: 409 })
+  aBrowser((body) => (body ? refusal() : boardFor('ana')))
+  const { run, store, start } = aPage('ana')
+  stopPage = start()
+
+  await run({ type: 'vote', topicId: 'tea' }, 'board')
+  expect(store.get().refusals.board).toMatchObject({ code, message })
+})
+
 it('sends a topic with a name right after joining', async () => {
   const { run, join } = visiting()
   const proposed = run({ type: 'propose', title: 'Cups', details: '' }, 'form')

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
 import { parseTimerLength } from '#components/board/dialogs/phase-timer-form.tsx'
+import { votingProgressOf } from '#components/board/live/people.ts'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -15,7 +15,7 @@ it('never shows more votes than people after some have left', () => {
     (board, who) => act(board, by(who), { type: 'set-done', done: true }),
     voting,
   )
-  expect(votingProgressOf({ view: viewBoard(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
+  expect(votingProgressOf({ view: viewBoard(people, 'public'), present: 1, inRoom: 1 })).toEqual({ done: 3, people: 3 })
 })
 
 it('shows the countdown and the progress in the bar', () => {

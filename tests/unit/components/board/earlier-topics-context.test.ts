@@ -45,12 +45,30 @@ it("offers topics of earlier meetings, one's own first, each with its origin and
   )
   expect(shown).toContain('href="/notes/april"')
   expect(shown).toContain('aria-label="Bring up Tea"')
-  expect(shown).toContain('<details class="fold earlier needs-script" open=""')
+  expect(shown).toContain('<details class="fold earlier" open=""')
 })
 
-it('shows the first few, without those already on the board, and none if the board takes no topics', () => {
-  const many = known(...[1, 2, 3, 4, 5, 6].map((at) => ({ ...tea, topicId: `tea-${at}` })))
-  expect(wordsOf(offered(aBoard(), many))).toContain('Show 2 more')
+const seven = known(...[1, 2, 3, 4, 5, 6, 7].map((at) => ({ ...tea, topicId: `tea-${at}` })))
+
+function withOwnTopics(count: number): Board {
+  const titles = Array.from({ length: count }, (_, at) => `Topic ${at}`)
+  return titles.reduce((board, title) => act(board, by('bo'), { type: 'propose', title, details: '' }), aBoard())
+}
+
+it.each([
+  [0, 'Show 1 more'],
+  [5, 'Show 6 more'],
+])('fills %i topics up to six, unfolded, as the event’s page does', (count, more) => {
+  const shown = offered(withOwnTopics(count), seven)
+  expect(shown).toContain('open=""')
+  expect(wordsOf(shown)).toContain(more)
+})
+
+it('is folded beside six topics', () => {
+  expect(offered(withOwnTopics(6), seven)).not.toContain('open=""')
+})
+
+it('leaves out those already on the board, and all if the board takes no topics', () => {
   expect(offered(bring(aBoard(), 'bo'), known(tea))).toBe('')
   const closed = act(aBoard(), by('mo'), { type: 'set-phase', phase: 'closed' })
   expect(offered(closed, known(tea))).toBe('')
@@ -63,7 +81,7 @@ it('shows in its sheet who carried a topic over, and who first proposed it', () 
   expect(adopted).toContain('Proposed by Ana on April 16')
   expect(wordsOf(sheet(bring(aBoard(), 'ana'), known(tea)))).toContain('Brought up by you')
   const own = wordsOf(sheet(bring(aBoard(), 'bo'), known(tea), 'bo'))
-  expect(own).toContain('By you')
+  expect(own).toContain('Your topic')
   expect(own).not.toContain('introduced')
   expect(wordsOf(sheet(bring(aBoard(), 'mo', 'Coffee'), known(tea)))).toContain('Proposed by Ana as “Tea” on')
   expect(wordsOf(sheet(bring(aBoard(), 'mo'), known()))).toContain('Carried over from an earlier event')

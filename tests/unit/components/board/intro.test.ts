@@ -37,7 +37,7 @@ it('offers it to hidden authors, too, so that nobody can tell them apart', () =>
 })
 
 it('says who introduces a topic, on its card and on the stage, but not to outsiders', () => {
-  expect(wordsOf(card('ana', offered()))).toContain('By you · Bo will introduce it')
+  expect(wordsOf(card('ana', offered()))).toContain('Your topic · Bo will introduce it')
   expect(wordsOf(card('bo', offered()))).toContain('you’ll introduce it')
   expect(wordsOf(card(null, offered()))).not.toContain('Bo')
   const discussing = act(offered(), by('mo'), { type: 'set-phase', phase: 'discussing' })

@@ -2,7 +2,11 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
 import { BoardMenu } from '#components/board/dialogs/board-menu.tsx'
-import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
+import {
+  diffPaperVotesToCommands,
+  paperCountAfter,
+  paperVoteCountsOf,
+} from '#components/board/live/paper-vote-commands.ts'
 import { ChoosingHead } from '#components/board/topics/choosing-head.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -61,15 +65,38 @@ it('sends nothing if nothing changed', () => {
   ).toEqual([])
 })
 
-/** A submitted form with these fields. */
-const form = (fields: Record<string, string>) => ({ get: (name: string) => fields[name] ?? null })
-const sends = (board: Board, fields: Record<string, string>) =>
-  paperVoteCommandsFromForm(viewBoard(board, 'moderator'), form(fields))
+/** The commands that Save sends after these taps. */
+function sends(board: Board, votes: Record<string, number>, voters?: number) {
+  const view = viewBoard(board, 'moderator')
+  const changes = { votes: new Map(Object.entries(votes)), ...(voters !== undefined && { voters }) }
+  return diffPaperVotesToCommands(paperVoteCountsOf(view), paperCountAfter(view, changes))
+}
+
+it.each([
+  ['one for votes on two topics', voting, { tea: 1, naps: 1 }, 1],
+  ['two for two votes on one topic', voting, { tea: 2 }, 2],
+  ['one for those if votes may be stacked', withTopics(aBoard({ stacking: true })), { tea: 2 }, 1],
+  ['two for two votes if each has one', single, { tea: 1, naps: 1 }, 2],
+])('counts the people by itself: %s', (_, board, votes, count) => {
+  expect(sends(board, votes)[0]).toEqual({ type: 'set-paper-voters', count })
+})
+
+it('keeps more people than the votes need, and never fewer', () => {
+  expect(sends(voting, { tea: 1 }, 3)[0]).toEqual({ type: 'set-paper-voters', count: 3 })
+  expect(sends(voting, { tea: 2 }, 1)[0]).toEqual({ type: 'set-paper-voters', count: 2 })
+})
+
+it('counts the votes that a parked topic keeps', () => {
+  const one = act(single, by('mo'), { type: 'set-paper-voters', count: 1 })
+  const voted = act(one, by('mo'), { type: 'set-paper-votes', topicId: 'tea', votes: 1 })
+  const parked = act(voted, by('mo'), { type: 'park-topic', topicId: 'tea' })
+  expect(sends(parked, { naps: 1 })[0]).toEqual({ type: 'set-paper-voters', count: 2 })
+})
 
 it('reverts a count that was saved before the next one was refused', () => {
   const two = act(single, by('mo'), { type: 'set-paper-voters', count: 2 })
   const half = act(two, by('mo'), { type: 'set-paper-votes', topicId: 'tea', votes: 2 })
-  expect(sends(half, { voters: '2', tea: '0', naps: '2' })).toEqual([
+  expect(sends(half, { tea: 0, naps: 2 })).toEqual([
     { type: 'set-paper-votes', topicId: 'tea', votes: 0 },
     { type: 'set-paper-votes', topicId: 'naps', votes: 2 },
   ])
@@ -77,20 +104,14 @@ it('reverts a count that was saved before the next one was refused', () => {
 
 it('includes a topic that arrived while the form was open, and leaves out removed ones', () => {
   const open = act(single, by('mo'), { type: 'set-paper-voters', count: 2 })
-  const fields = { voters: '2', tea: '1', naps: '0' }
   const more = act(open, by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
-  expect(sends(more, { ...fields, tea: '0', cats: ' 1 ' })).toEqual([
-    { type: 'set-paper-votes', topicId: 'cats', votes: 1 },
-  ])
-  // A form that was sent before the field existed says nothing about it.
-  expect(sends(more, { ...fields, tea: '' })).toEqual([])
-  const unseen = act(open, by('mo'), { type: 'set-paper-votes', topicId: 'naps', votes: 1 })
-  expect(sends(unseen, { voters: '2', tea: '0' })).toEqual([])
-  const gone = act(act(open, by('mo'), { type: 'set-paper-votes', topicId: 'tea', votes: 1 }), by('mo'), {
-    type: 'park-topic',
-    topicId: 'tea',
-  })
-  expect(sends(gone, fields)).toEqual([])
+  expect(sends(more, { cats: 1 })).toEqual([{ type: 'set-paper-votes', topicId: 'cats', votes: 1 }])
+
+  const byAnother = act(open, by('mo'), { type: 'set-paper-votes', topicId: 'naps', votes: 1 })
+  expect(sends(byAnother, { tea: 0 })).toEqual([])
+
+  const gone = act(open, by('mo'), { type: 'park-topic', topicId: 'tea' })
+  expect(sends(gone, { tea: 1 })).toEqual([])
 })
 
 it("explains what resetting votes does, with this board's numbers", () => {

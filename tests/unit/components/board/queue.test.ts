@@ -41,11 +41,11 @@ it('follows a meeting that was moved, and shows no finish line without an end ti
 it('shows the time left in the header, by the same end as the queue', () => {
   const head = (change: Partial<typeof event> = {}, board = two, now = noon + minutes(50)) =>
     wordsOf(drawn(board, 'ana', atEvent(createElement(BoardHeader), { ...event, ...change }), now))
-  expect(head()).toContain('10 min left · Ends 2:00 PM')
-  expect(head({ endsAt: new Date(noon + minutes(90)).toISOString() })).toContain('40 min left · Ends 2:30 PM')
-  expect(head({ hasTime: false })).not.toContain('left')
+  expect(head()).toContain('Event ends in 10 min · 2:00 PM')
+  expect(head({ endsAt: new Date(noon + minutes(90)).toISOString() })).toContain('Event ends in 40 min · 2:30 PM')
+  expect(head({ hasTime: false })).not.toContain('ends')
   expect(head({}, withTopics(), noon - minutes(10))).toContain('Starts 1:00 PM')
-  expect(head({}, withTopics(), noon + minutes(10))).toContain('50 min left')
+  expect(head({}, withTopics(), noon + minutes(10))).toContain('Event ends in 50 min')
   for (const now of [noon - minutes(24 * 60), noon + minutes(70)])
-    expect(head({}, withTopics(), now)).not.toMatch(/Starts|End/)
+    expect(head({}, withTopics(), now)).not.toMatch(/Starts|End|ends/)
 })

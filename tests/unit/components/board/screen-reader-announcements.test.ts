@@ -42,7 +42,7 @@ it("announces a topic's time, its pauses and its end; when the board closes, onl
   const on = act(up, by('mo'), { type: 'continue-topic', id: 'more' }, end + 1)
   expect(told(up, on)).toBe('3 minutes more.')
   expect(told(tea, act(tea, by('mo'), { type: 'finish-topic' }))).toBe('Done: Tea')
-  expect(told(tea, phase(tea, 'closed'))).toBe('The board is closed. Add your takeaway.')
+  expect(told(tea, phase(tea, 'closed'))).toBe('The closing round is starting. Add your takeaway.')
 })
 
 it('announces the result of a Roman vote once it is counted, and no single thumb', () => {
@@ -90,7 +90,7 @@ it('names no seconds for a thumb vote without a time limit', () => {
 it.each([false, true])('asks participants for a takeaway, but no visitor (Chatham House Rule: %s)', (chathamHouse) => {
   const tea = discussingTea(withTopics(aBoard({ chathamHouse })))
   const closed = phase(tea, 'closed')
-  expect(told(tea, closed)).toBe('The board is closed. Add your takeaway.')
+  expect(told(tea, closed)).toBe('The closing round is starting. Add your takeaway.')
   expect(boardChangeAnnouncement(viewBoard(tea, 'public'), viewBoard(closed, 'public'))).toBe('The board is closed.')
 })
 
@@ -100,7 +100,9 @@ it('announces who stands in as moderator, and when that ends; when the board clo
   expect(told(tea, stands)).toBe('\u2068Bo\u2069 is acting moderator.')
   const back = { ...stands, deputy: null }
   expect(told(stands, back)).toBe('There’s no acting moderator anymore.')
-  expect(told(stands, { ...phase(stands, 'closed'), deputy: null })).toBe('The board is closed. Add your takeaway.')
+  expect(told(stands, { ...phase(stands, 'closed'), deputy: null })).toBe(
+    'The closing round is starting. Add your takeaway.',
+  )
 })
 
 it('announces that votes were reset, if there were any, but not earlier resets', () => {

@@ -170,8 +170,11 @@ describe("the moderator's controls", () => {
     expect(sheet(discussingTea(), 'bo')).not.toMatch(/Finish|Park/)
   })
 
-  it('end with Close the board once the event is over, and still offer the next topic', () => {
-    expect(bar(discussingTea(), 'mo', noon + minutes(60))).toMatch(/Next topic Close the board$/)
+  it('have Closing round as the second button once no topic fits, and as the filled one at the event’s end', () => {
+    const atMinute = (minute: number) => bar(discussingTea(), 'mo', noon + minutes(minute))
+    expect(atMinute(50)).not.toContain('Closing round')
+    expect(atMinute(57)).toMatch(/Next speaker Closing round Next topic$/)
+    expect(atMinute(60)).toMatch(/Next speaker Next topic Closing round$/)
   })
 
   it('offer Undo for half a minute after an act', () => {

@@ -36,7 +36,7 @@ it("offers to add and take back votes if a topic may get several, and counts one
 it("only shows one's own votes while votes are hidden", () => {
   const voting = act(topics({ stacking: true }), by('mo'), { type: 'set-phase', phase: 'voting' })
   const two = vote(vote(vote(voting, 'ana'), 'ana'), 'bo')
-  expect(words('ana', two)).toBe('Tea By you 2')
+  expect(words('ana', two)).toBe('Tea Your topic 2')
   expect(card('ana', two)).toContain('one of your 2 votes')
   for (const who of ['ana', 'mo']) expect(card(who, two) + sheet(who, two)).not.toContain('vote-count')
 })
@@ -70,7 +70,7 @@ it('still shows earlier votes after a reset, and marks paper votes', () => {
   expect(words('ana', fresh)).toContain('2 earlier votes')
   const people = act(fresh, by('mo'), { type: 'set-paper-voters', count: 2 })
   expect(words('ana', act(people, by('mo'), { type: 'set-paper-votes', topicId: 'tea', votes: 2 }))).toContain(
-    'By you · 2 earlier votes · 2 on paper',
+    'Your topic · 2 earlier votes · 2 on paper',
   )
 })
 
@@ -87,21 +87,23 @@ it('puts moderator actions into one menu, named after the topic', () => {
   const board = act(topics(), by('mo'), { type: 'propose', id: 'mine', title: 'Mine', details: '' })
   const names = [...card('mo', board, 'mine').matchAll(/<button[^>]*aria-label="([^"]*)"/g)].map(([, name]) => name)
   expect(names).toEqual(['More for Mine', 'Vote for Mine'])
-  expect(wordsOf(sheet('mo', board))).toBe('Tea Ana Vote Move to top Move up Move down Merge… Park Hide Remove…')
-  expect(wordsOf(sheet('bo', board))).toBe('Tea Ana Vote')
+  expect(wordsOf(sheet('mo', board))).toBe(
+    'Tea Ana’s topic Vote Move to top Move up Move down Merge… Park Hide Remove…',
+  )
+  expect(wordsOf(sheet('bo', board))).toBe('Tea Ana’s topic Vote')
 })
 
 it('shows details without their Markdown', () => {
   const details = `## Why\n\n- **Because** of [clocks](https://example.org/)\n${'and so on '.repeat(20)}`
   const board = act(topics(), by('bo'), { type: 'propose', id: 'long', title: 'Long', details })
-  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+ Bo /)
+  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+ Bo’s topic /)
 })
 
 it('reveals the author of an anonymous topic only to themselves', () => {
   const board = act(topics(), by('bo'), { type: 'propose', id: 'quiet', title: 'Quiet', details: '', anonymous: true })
   expect(words('mo', board, 'quiet')).toMatch(/^Quiet Anonymous /)
   expect(wordsOf(sheet('mo', board, 'quiet'))).not.toContain('Bo')
-  expect(words('bo', board, 'quiet')).toContain('By you, anonymously')
+  expect(words('bo', board, 'quiet')).toContain('Your topic, anonymous')
 })
 
 it('lets authors edit and withdraw a topic while it is open or parked, but not after its discussion began', () => {
@@ -120,17 +122,17 @@ it('shows how long a discussed topic took and how often it was extended', () => 
   const finish = { type: 'finish-topic' } as const
   const facts = (board: Board) => words('bo', board).replace(/^Tea /, '')
   const first = discussingTea()
-  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^Ana · 4:06$/)
+  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^Ana’s topic · 4:06$/)
   const once = act(first, by('mo'), more, fifth)
-  expect(facts(once)).toMatch(/^Ana$/)
-  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^Ana · 5:09 · extended once$/)
+  expect(facts(once)).toMatch(/^Ana’s topic$/)
+  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^Ana’s topic · 5:09 · extended once$/)
   const twice = act(once, by('mo'), more, eighth)
   const done = act(twice, by('mo'), finish, eighth + seconds(66))
-  expect(words('ana', done)).toContain('By you · 9:06 · extended twice')
+  expect(words('ana', done)).toContain('Your topic · 9:06 · extended twice')
   for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('Ana · 9:06 · extended twice')
   expect(words(null, done)).toMatch(/ 9:06 · extended twice$/)
   const thrice = act(twice, by('mo'), more, noon + minutes(11))
-  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana · 12:00 · extended 3 times$/)
+  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana’s topic · 12:00 · extended 3 times$/)
 })
 
 it.each(offeredLanguages)('never labels the vote button like Withdraw in %s', (language) => {

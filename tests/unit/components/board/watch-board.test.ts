@@ -261,9 +261,9 @@ describe('a board that waits', () => {
     })
   })
 
-  it('asks to close the board after the last topic, and to start one that is proposed then', () => {
+  it('asks for the closing round after the last topic, and to start one that is proposed then', () => {
     const tab = afterMovingOn(act(discussingTea(), by('mo'), { type: 'hide', what: 'topic', targetId: 'naps' }), 'mo')
-    expect([tab.title, momentsOf(tab)]).toEqual(['Close the board', ['close']])
+    expect([tab.title, momentsOf(tab)]).toEqual(['Start closing round', ['close']])
 
     tab.happen('bo', { type: 'propose', title: 'Cats', details: '' })
     expect([tab.title, momentsOf(tab)]).toEqual(['Start the next topic', ['close', 'start']])
@@ -299,6 +299,13 @@ describe('a board that waits', () => {
     for (const present of [4, 3]) tab.store.setPresence({ present, away: false })
     tab.happen('mo', { type: 'set-done', done: true })
     expect([tab.title, momentsOf(tab)]).toEqual(['Start the discussion', ['discuss']])
+  })
+
+  it('does not ask for that while a locked phone has not voted', () => {
+    const tab = aTab(voting, 'mo')
+    tab.store.setPresence({ present: 2, inRoom: 3, away: false })
+    tab.happen('ana', { type: 'set-done', done: true })
+    expect([tab.title, tab.alerts]).toEqual(['Vote now', []])
   })
 
   it('does not ask for that on the day before the event', () => {

@@ -50,7 +50,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok) return missingBoardPage()
 
-  const { me, kind, present, here, now, going, checkedIn, joinCode, ...view } = board.value
+  const { me, kind, present, inRoom, here, now, going, checkedIn, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
@@ -87,7 +87,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const meeting = { title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode }
   return (
     <Board
-      first={{ boardId: event.id, now, present, here, viewer, view, me, meeting }}
+      first={{ boardId: event.id, now, present, inRoom, here, viewer, view, me, meeting }}
       event={{
         id: event.id,
         slug,

@@ -34,6 +34,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
     checkedIn: _checkedIn,
     here: _here,
     present,
+    inRoom,
     now,
     joinCode,
     ...view
@@ -44,7 +45,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   const meeting = { title, startsAt, endsAt, hasTime, timeZone, mode }
   return (
     <WallScreen
-      first={{ boardId: event.id, now, present, viewer, view, me: null, meeting, publicly: true }}
+      first={{ boardId: event.id, now, present, inRoom, viewer, view, me: null, meeting, publicly: true }}
       event={{
         slug,
         ...meeting,
