@@ -149,7 +149,7 @@ async function saveSeats() {
 }
 
 async function voteAhead() {
-  await pressInMail(danasMailApp, await dana.mail(/seat is saved.*#2/), /^(Vote on topics|Propose a topic)/)
+  await pressInMail(danasMailApp, await dana.mail(/seat is saved.*#2/), /^See the topics/)
   await expectToSee(danasMailApp, skew)
   await expect(danasMailApp.getByText('No topics yet')).toBeHidden()
   await keepScreen(danasMailApp, '02 guest sees left-over topics')

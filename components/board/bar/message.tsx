@@ -79,10 +79,14 @@ function RefusalNotice(): ReactNode {
   )
 }
 
+/** It expires, since at a table phones wake all the time, and it hides the phase and the time. */
 function MissedChangesNotice(): ReactNode {
+  const { store } = useBoardLive()
+  const missed = useBoard((state) => state.missed)
+  const message = useExpiringMessage(missed, () => store.setMissed([]))
   const openDialog = useDialog()
   return (
-    <div className="board-message">
+    <div ref={message} className="board-message">
       <Button size="small" variant="quiet" onClick={() => openDialog({ kind: 'missed' })}>
         {t('While you were away')}…
       </Button>

@@ -19,7 +19,6 @@ const dialogsWithField: readonly DialogRequest['kind'][] = [
   'name',
   'edit-note',
   'edit-takeaway',
-  'paper',
   'merge',
   'settings',
 ]

@@ -103,13 +103,15 @@ function Subtitle(): ReactNode {
   const event = useBoardEvent()
   const phaseName = usePhaseName()
   const { practice } = useBoardLive()
+  // Ahead of the event, its day needs the line.
+  const isAhead = useBoard(({ view, underway }) => view.stage === 'before' && !underway)
   // A browser may spell the day differently from the server.
   const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>
   return (
     <p className="board-subtitle">
       <ConnectionStatus>
         <span>
-          <span className="subtitle-phase">{phaseName} · </span>
+          {isAhead ? null : <span className="subtitle-phase">{phaseName} · </span>}
           {practice ? t('Simulated people, nothing is saved') : <EventTimeStatus event={event} otherwise={day} />}
         </span>
       </ConnectionStatus>

@@ -98,14 +98,16 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
   }
   return (
     <li>
-      <p dir={directionOf(title)} className="stayed-title">
-        {title}
-      </p>
-      <p className="fact text-muted wrap-anywhere">
-        <TopicHistoryText origin={topic} title={title} />
-        {mine && topic.anonymous ? ` · ${tIn('a topic', 'yours')}` : null}
-      </p>
-      <TopicDetailsText details={details} />
+      <div className="earlier-text">
+        <p dir={directionOf(title)} className="stayed-title">
+          {title}
+        </p>
+        <p className="fact text-muted wrap-anywhere">
+          <TopicHistoryText origin={topic} title={title} />
+          {mine && topic.anonymous ? ` · ${tIn('a topic', 'yours')}` : null}
+        </p>
+        <TopicDetailsText details={details} />
+      </div>
       <Button
         size="small"
         variant="secondary"

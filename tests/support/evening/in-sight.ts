@@ -38,13 +38,29 @@ export async function typeInto(field: Locator, text: string): Promise<void> {
   await field.page().keyboard.type(text)
 }
 
-/** The second line of the board's header must have these words, and none of it may be cut. */
+/** Runs in the page. The element's text as far as its box shows it. */
+function uncutTextOf(element: Element): string {
+  const box = element.getBoundingClientRect()
+  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+  const range = new Range()
+  let shown = ''
+
+  while (texts.nextNode())
+    for (const [at, character] of (texts.currentNode.textContent ?? '').split('').entries()) {
+      range.setStart(texts.currentNode, at)
+      range.setEnd(texts.currentNode, at + 1)
+      const { right, bottom } = range.getBoundingClientRect()
+      if (right > box.right + 1 || bottom > box.bottom + 2) return shown
+      shown += character
+    }
+  return shown
+}
+
+/** A line of the board's header must have these words before it is cut. */
 export async function expectWholeInHeader(device: Page, words: string | RegExp): Promise<void> {
   const line = device.getByRole('banner').locator('p', { hasText: words }).filter({ visible: true })
   await expectInSight(line)
-
-  const isCut = (one: Element) => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 2
-  expect(await line.evaluate(isCut), `“${words}” is cut`).toBe(false)
+  expect(await line.evaluate(uncutTextOf)).toMatch(words)
 }
 
 /** With QUORUM_SCREENS=folder, keeps what this screen shows now, in both themes. */

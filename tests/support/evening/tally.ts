@@ -67,7 +67,7 @@ export class Tally<Someone extends Guest> {
 
   /** A number of votes belongs to the last topic that the text named before it. */
   expectVotesIn(text: string): void {
-    const topic = [...this.voters.keys()].join('|')
+    const topic = [...this.voters.keys()].map((title) => title.replace(/\W/g, '\\$&')).join('|')
     const found = text.matchAll(new RegExp(`(${topic})(?:(?!${topic}).)*?(\\d+) votes?\\b(?! left)`, 'gs'))
 
     const shown = new Set([...found].map(([, title, votes]) => `${title}: ${votes}`))
