@@ -242,3 +242,8 @@ function formatZoneName(
   const part = cachedDateFormatter(timeZone, { timeZoneName }, language).formatToParts(referenceDate)
   return part.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }
+
+/** The minutes that a topic took, wherever they are shown. 0 stands for less than a minute. */
+export function wholeMinutesOf(ms: number): number {
+  return Math.round(ms / 60_000)
+}

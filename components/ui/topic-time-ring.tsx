@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { wholeMinutesOf } from '#lib/date-format'
 import { t, tIn } from '#lib/translation/t'
 
 export type TopicTime = { label: string; ms: number; extensions: number; table?: number | null | undefined }
@@ -29,18 +30,10 @@ export function ringArcsOf(parts: readonly TopicTime[], wholeMs: number): RingAr
   })
 }
 
-/**
- * Rounds each duration to whole minutes (at least one), so that they add up to the rounded total where possible. The
- * durations with the largest remainders are rounded up.
- */
-export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
-  const exact = parts.map(({ ms }) => ms / 60_000)
-  const whole = exact.map((minutes) => Math.max(1, Math.floor(minutes)))
-  const total = Math.round(exact.reduce((sum, minutes) => sum + minutes, 0))
-  const missing = Math.max(0, total - whole.reduce((sum, minutes) => sum + minutes, 0))
-  const lost = (at: number) => (exact[at] ?? 0) - (whole[at] ?? 0)
-  const up = new Set([...whole.keys()].toSorted((a, b) => lost(b) - lost(a)).slice(0, missing))
-  return whole.map((minutes, at) => (up.has(at) ? minutes + 1 : minutes))
+/** A topic's duration, such as "5 min". */
+export function topicMinutesText(ms: number): string {
+  const minutes = wholeMinutesOf(ms)
+  return minutes < 1 ? t('< 1 min') : t('{minutes} min', { minutes })
 }
 
 /**
@@ -51,13 +44,15 @@ function elapsedMsOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number 
   return msAt(0) + Math.max(0, ...parts.map(({ table }) => (table ? msAt(table) : 0)))
 }
 
-/** `elapsedMsOf` in whole minutes: at least one, unless there are no topics. */
+/** The total of the topics' whole minutes, so that a list adds up to it. At least one, unless there are no topics. */
 export function elapsedMinutesOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
-  return parts.length === 0 ? 0 : Math.max(1, Math.round(elapsedMsOf(parts) / 60_000))
+  if (parts.length === 0) return 0
+
+  const rounded = parts.map(({ ms, table }) => ({ ms: wholeMinutesOf(ms) * 60_000, table }))
+  return Math.max(1, wholeMinutesOf(elapsedMsOf(rounded)))
 }
 
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
-  const minutes = roundToWholeMinutes(parts)
   const total = elapsedMinutesOf(parts)
   // If groups talk at several tables at once, the topics add up to more than the elapsed time. Scale the duration of
   // the full ring by that ratio, so that all topics fit.
@@ -82,10 +77,10 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
         </text>
       </svg>
       <ol className="grid gap-1.5">
-        {parts.map(({ label, extensions }, at) => (
+        {parts.map(({ label, ms, extensions }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: topics can have the same title, and their order does not change
-          <li key={at} className="grid grid-cols-[3.25rem_minmax(0,1fr)] gap-2">
-            <span className="fact pt-0.5 text-muted">{t('{minutes} min', { minutes: minutes[at] ?? 0 })}</span>
+          <li key={at} className="grid grid-cols-[3.75rem_minmax(0,1fr)] gap-2">
+            <span className="fact pt-0.5 text-muted">{topicMinutesText(ms)}</span>
             <span>
               <svg viewBox="0 0 2 2" aria-hidden="true" className="me-[0.4em] inline size-[0.65em] align-baseline">
                 <circle cx="1" cy="1" r="1" fill={topicColor(at)} />

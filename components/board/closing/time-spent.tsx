@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { colorSeedOf, paleColorStyle } from '#components/ui/pale-color.ts'
-import { elapsedMinutesOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
+import { elapsedMinutesOf, topicMinutesText } from '#components/ui/topic-time-ring.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
@@ -12,10 +12,9 @@ import { t } from '#lib/translation/t'
 /** The discussed topics with their minutes, as a bar and a list. */
 export function TimeSpent(): ReactNode {
   const topics = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
-  const people = useBoard(({ view }) => view.counts.people)
+  const people = useBoard(({ view }) => view.counts.people + view.paperVoters)
 
   const parts = topics.map(({ spentMs: ms, table }) => ({ ms, table }))
-  const minutes = roundToWholeMinutes(parts)
   const facts = [
     t('{count, plural, one {# topic} other {# topics}}', { count: topics.length }),
     t('{count, plural, one {# minute} other {# minutes}}', { count: elapsedMinutesOf(parts) }),
@@ -29,20 +28,23 @@ export function TimeSpent(): ReactNode {
       </div>
       {topics.length === 0 ? <p className="text-muted">{t('We didn’t discuss any topics.')}</p> : null}
       <div aria-hidden="true" className="time-bar">
-        {topics.map((topic, at) => (
-          <i key={topic.id} style={{ ...paleColorStyle(colorSeedOf(topic)), flexGrow: minutes[at] }} />
+        {topics.map((topic) => (
+          <i
+            key={topic.id}
+            style={{ ...paleColorStyle(colorSeedOf(topic)), flexGrow: Math.max(1, topic.spentMs / 60_000) }}
+          />
         ))}
       </div>
       <ol>
-        {topics.map((topic, at) => (
-          <TopicMinutes key={topic.id} topic={topic} minutes={minutes[at] ?? 0} />
+        {topics.map((topic) => (
+          <TopicMinutes key={topic.id} topic={topic} />
         ))}
       </ol>
     </section>
   )
 }
 
-function TopicMinutes({ topic, minutes }: { topic: TopicView; minutes: number }): ReactNode {
+function TopicMinutes({ topic }: { topic: TopicView }): ReactNode {
   const table = useBoard(({ view }) => topic.table && tableLabelOf(view, topic.table))
   return (
     <li>
@@ -51,7 +53,7 @@ function TopicMinutes({ topic, minutes }: { topic: TopicView; minutes: number })
         <bdi>{topic.hidden ? t('Hidden topic') : topic.title}</bdi>
         {table ? <span className="fact block text-muted">{table}</span> : null}
       </span>
-      <span className="fact text-muted">{t('{minutes} min', { minutes })}</span>
+      <span className="fact text-muted">{topicMinutesText(topic.spentMs)}</span>
     </li>
   )
 }

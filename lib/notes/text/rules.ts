@@ -1,4 +1,4 @@
-import { formatMonthAndDay } from '#lib/date-format'
+import { formatMonthAndDay, wholeMinutesOf } from '#lib/date-format'
 import type { EventStatus } from '#lib/events/rules-status'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
@@ -39,7 +39,7 @@ export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly stri
 const truncationNotice = () => `*${t('There was more than fits here. The rest is on the board.')}*`
 
 function formatTimeSpent(ms: number): string {
-  const minutes = Math.round(ms / 60_000)
+  const minutes = wholeMinutesOf(ms)
   return minutes < 1 ? draftWords().underAMinute : draftCountOf(minutes, 'minutes')
 }
 

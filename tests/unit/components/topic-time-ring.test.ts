@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { elapsedMinutesOf, ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
+import { elapsedMinutesOf, ringArcsOf, topicMinutesText } from '#components/ui/topic-time-ring.tsx'
+import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
@@ -35,15 +36,20 @@ describe("the ring of an event's hour", () => {
 })
 
 describe('minutes beside the ring', () => {
-  const minutesOf = (...seconds: number[]) => roundToWholeMinutes(seconds.map((each) => ({ ms: each * 1000 })))
-  it('add up to the total inside', () => {
-    expect(minutesOf(50, 155, 40)).toEqual([1, 2, 1])
-    expect(minutesOf(90, 90, 90)).toEqual([2, 2, 1])
-    expect(minutesOf(300, 180, 60)).toEqual([5, 3, 1])
+  it.each([
+    [29, '< 1 min', 'less than a minute'],
+    [80, '1 min', '1 minute'],
+    [90, '2 min', '2 minutes'],
+  ])('are those of the notes for topics of %d seconds', (seconds, inList, inNotes) => {
+    const topic = { title: 'Tea', votes: null, spentMs: seconds * 1000, discussedOrder: 1, lines: [] }
+    expect(topicMinutesText(topic.spentMs)).toBe(inList)
+    expect(buildNotesDraftMarkdown([topic])).toContain(`*${inNotes}*`)
   })
-  it('are at least one per topic', () => {
-    expect(minutesOf(10, 10, 10)).toEqual([1, 1, 1])
-    expect(minutesOf()).toEqual([])
+
+  it('add up to the total inside', () => {
+    expect(elapsedMinutesOf([part(1.4), part(1.4)])).toBe(2)
+    expect(elapsedMinutesOf([part(1.5), part(1.5), part(1.5)])).toBe(6)
+    expect(elapsedMinutesOf([])).toBe(0)
   })
 })
 
