@@ -79,6 +79,15 @@ export async function findGuestForFeedback(tx: Tx, rsvpId: string) {
   return tx.rsvp.findUnique({ where: { id: rsvpId }, include: { person: true, event: true } })
 }
 
+/** Whether a guest has rated the event: by link, or on the board, also as a guest in the browser of their seat. */
+export async function hasRated(tx: Tx, rsvpId: string): Promise<boolean> {
+  const found = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND (r."rating" IS NOT NULL OR EXISTS (
+      SELECT FROM "Participant" a WHERE a."boardId" = r."eventId" AND a."rating" IS NOT NULL
+         AND (a."personId" = r."personId" OR a."id" = r."participantId" AND a."personId" IS NULL)))`
+  return found.length > 0
+}
+
 export async function saveRating(tx: Tx, rsvpId: string, rating: number): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { rating } })
 }

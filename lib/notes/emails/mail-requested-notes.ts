@@ -1,4 +1,4 @@
-import type { Root } from 'hast'
+import type { Root, RootContent } from 'hast'
 import { visitor } from '#lib/auth/actor'
 import type { HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
@@ -7,6 +7,8 @@ import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts/mail'
 import type { MailBlock } from '#lib/mail/render-html-and-text'
 import { textOf } from '#lib/markdown/excerpt'
+import { topicSectionsOf } from '#lib/notes/topics/rules'
+import { notesOutlineOf } from '#lib/notes/topics/view-outline'
 import type { NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
@@ -15,6 +17,20 @@ import { notesAndRecordingLinks } from './mail-blocks.ts'
 
 /** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
 const maxNotesLength = 8_000
+
+/**
+ * Moves the takeaways of the whole event above the topics, as the notes' page does. In a draft they follow those of the
+ * last topic, under the same heading.
+ */
+function withEventTakeawaysFirst(tree: Root): Root {
+  const lead = new Set<RootContent>(notesOutlineOf(tree, new Map()).lead)
+  const firstTopicAt = topicSectionsOf(tree)[0]?.firstBlock ?? tree.children.length
+  const [intro, rest] = [tree.children.slice(0, firstTopicAt), tree.children.slice(firstTopicAt)]
+
+  const moved = rest.filter((node) => lead.has(node))
+  const others = rest.filter((node) => !lead.has(node))
+  return { ...tree, children: [...intro, ...moved, ...others] }
+}
 
 /** The beginning of the notes, up to the last whole paragraph or list that fits. */
 function truncateNotes(tree: Root): Root {
@@ -37,8 +53,9 @@ export async function notesMailBlocks(
   // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
 
-  const beginning = truncateNotes(tree)
-  const isWhole = beginning === tree
+  const whole = withEventTakeawaysFirst(tree)
+  const beginning = truncateNotes(whole)
+  const isWhole = beginning === whole
 
   return [
     extras.photos.length > 0 ? { ...card, cover: photo } : card,

@@ -4,9 +4,9 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/feedback/schema'
-import { findGuestForFeedback, markGuestUnthanked } from '#lib/events/feedback/store'
+import { findGuestForFeedback, hasRated, markGuestUnthanked } from '#lib/events/feedback/store'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
-import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
+import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { readEventWithNotes, wereNotesEmailedBefore } from '#lib/notes/store'
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
@@ -44,12 +44,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
         text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
         links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
       },
-      {
-        text: uncounted
-          ? t('Were you there? Then tell us whether the hour was worth your time.')
-          : t('Was the hour worth your time?'),
-        links: [{ label: t('Rate the event'), url: feedback }],
-      },
+      feedbackBlock(feedback, { uncounted, rated: await hasRated(db(), rsvpId) }),
     ]
     const title = isolateBidi(event.title)
     const reason = seated
@@ -74,4 +69,14 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
     )
   },
+}
+
+/** Asks for a rating. A guest who gave one still gets the link, since only its page takes comments. */
+function feedbackBlock(url: string, { uncounted, rated }: { uncounted: boolean; rated: boolean }): MailBlock {
+  if (rated) return { text: t('Thanks for your rating.'), links: [{ label: t('Add a comment'), url }] }
+
+  const text = uncounted
+    ? t('Were you there? Then tell us whether the hour was worth your time.')
+    : t('Was the hour worth your time?')
+  return { text, links: [{ label: t('Rate the event'), url }] }
 }

@@ -57,3 +57,13 @@ it('emails requested notes with their cover, each takeaway once, and the recordi
   expect(mail.text.match(/Use a counter/g)).toHaveLength(1)
   expect(mail.text).toContain('Watch the recording:\nhttps://video.example.org/4')
 })
+
+it('emails the takeaways of the whole event above the topics, not right below those of the last topic', async () => {
+  const parts = ['We had tea.', '## Clocks', '### Takeaways', '- Use a counter', '## Takeaways', '- Come again']
+  const event = await aChat(1, parts.join('\n\n'))
+  const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes ?? expect.unreachable()
+
+  const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesMailBlocks(event, notes, 'h12'), '')
+  const inOrder = ['We had tea', 'Takeaways', 'Come again', 'Clocks', 'Takeaways', 'Use a counter', 'Want to share']
+  expect(mail.text.match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder)
+})

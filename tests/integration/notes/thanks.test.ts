@@ -6,6 +6,7 @@ import type { Event } from '#lib/db/generated/client'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
@@ -104,6 +105,31 @@ it('thanks only those for coming who were counted, if anyone was', async () => {
   const [bos] = await mailbox('bo@example.org')
   expect(bos?.subject).toBe('Notes: Clocks')
   expect(bos?.text).not.toContain('Thank you for coming')
+})
+
+it('asks for a rating only of those who gave none on the board', async () => {
+  const { olga, event } = await aPastEvent(['Ana', 'Bo', 'Cy'])
+  const onBoard = { boardId: event.id, joinedAt: event.startsAt, attended: true }
+  const guestId = newId()
+  await createBoardIfMissing(db(), event.id, true)
+  await db().participant.createMany({
+    data: [
+      { ...onBoard, id: newId(), name: 'Ana', personId: (await signedIn('ana')).id, rating: 4 },
+      { ...onBoard, id: guestId, name: 'Bo', rating: 5 },
+      { ...onBoard, id: newId(), name: 'Cy', personId: (await signedIn('cy')).id },
+    ],
+  })
+  await db().rsvp.updateMany({ where: { person: { name: 'Bo' } }, data: { participantId: guestId } })
+
+  await publish(olga, event)
+  await emailNotesToGuests(event.id)
+  await deliver()
+
+  const requestsTo = async (name: string) =>
+    (await mailbox(`${name}@example.org`))[0]?.text.match(/Rate the event|Add a comment/g)
+  expect(await requestsTo('ana')).toEqual(['Add a comment'])
+  expect(await requestsTo('bo')).toEqual(['Add a comment'])
+  expect(await requestsTo('cy')).toEqual(['Rate the event'])
 })
 
 it('thanks people who came without a seat', async () => {
