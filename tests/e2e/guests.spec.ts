@@ -65,6 +65,34 @@ test('a host checks guests in by QR code, and by name while the connection is lo
   expect(saved.guests.map(({ came }) => came)).toEqual([true, true])
 })
 
+test('no button moves at the door, and a double tap checks in once', async ({ page }) => {
+  await signInAs(page, 'organizer')
+  await page.setViewportSize({ width: 390, height: 1100 })
+  const { id } = await aMeeting(`Steady ${newId().slice(0, 6)}`)
+  const addGuest = (name: string) =>
+    page.request.post(`/api/organize/events/${id}/guests`, {
+      data: { action: 'add', name, email: freshAddress('door') },
+    })
+  for (const name of ['Bo Alexander Featherstonehaugh', 'Cy', 'Di']) await addGuest(name)
+
+  const isRunning = page.waitForResponse('**/check-in')
+  await page.goto(`/organize/events/${id}/door`)
+  await isRunning
+  const lastButton = page.getByRole('button', { name: 'Check in Di' })
+  const place = await lastButton.boundingBox()
+
+  await page.route('**/check-in', (route) => route.fulfill({ contentType: 'text/html', body: 'Sign in to the Wi-Fi' }))
+  await page.getByRole('button', { name: 'Check in Bo' }).dblclick()
+  await expect(page.getByText('1 check-in isn’t saved yet.')).toBeVisible()
+  expect(await lastButton.boundingBox()).toEqual(place)
+
+  await addGuest('Al')
+  await page.unroute('**/check-in')
+  await expect(page.getByText('1 in all')).toBeVisible({ timeout: 15_000 })
+  await expect(page.getByText('1 of 4 here')).toBeVisible()
+  expect(await lastButton.boundingBox()).toEqual(place)
+})
+
 test('a host adds someone who is here to a full event, without a connection, and keeps it when signed out', async ({
   context,
   page,

@@ -170,5 +170,6 @@ export function countHeads(world: World, event: StoredEvent): number | null {
 
   const known = members.filter((member) => !hasDoor || rsvpOf(event, member))
   const parties = arrived.reduce((sum, member) => sum + 1 + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
-  return Math.max(known.length, parties + walkIns, active.size)
+  const onlyOnBoard = members.filter((member) => !checkedIn.has(member.name) && rsvpOf(event, member))
+  return Math.max(known.length, parties + walkIns + onlyOnBoard.length, active.size)
 }

@@ -6,7 +6,7 @@ import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getPublicCalendar } from '#lib/events/calendar/feeds'
 import { getCheckInList, getWalkIns } from '#lib/events/check-in/queries'
-import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
+import { getAllGuests, getAttendanceSoFar, getLatestGuests } from '#lib/events/guests/queries'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { getInvitation } from '#lib/events/rsvp/invitation'
@@ -129,7 +129,12 @@ const sources: Record<string, Source> = {
   },
   'the guest list': {
     read: ({ actor, event }) =>
-      Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestListCsv(actor, event.id)]),
+      Promise.all([
+        getAllGuests(actor, event.id),
+        getAttendanceSoFar(actor, event.id),
+        getWalkIns(actor, event.id),
+        getGuestListCsv(actor, event.id),
+      ]),
     differsBy: amongHosts,
   },
   'the check-in page': { read: ({ actor, event }) => getCheckInList(actor, event.id), differsBy: amongHosts },

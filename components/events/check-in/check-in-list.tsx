@@ -1,23 +1,12 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { WithAvatar } from '#components/organize/with-avatar.tsx'
-import { Button } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextInput } from '#components/ui/field.tsx'
-import { Notice } from '#components/ui/notice.tsx'
-import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
-import {
-  type CheckInGuest,
-  checkInButtonLabel,
-  checkInStatusText,
-  checkInSummary,
-  searchCheckInList,
-} from '#lib/events/check-in/view'
-import { guestDisplayName } from '#lib/events/guests/view'
-import { paths } from '#lib/paths'
+import { type CheckInListView, checkInDetails, checkInSummary, searchCheckInList } from '#lib/events/check-in/view'
 import { t } from '#lib/translation/t'
+import { CheckInListRow } from './check-in-row.tsx'
+import { SavingProblems } from './saving-problems.tsx'
 import { useCheckIns } from './use-check-ins.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
@@ -26,37 +15,26 @@ const maxShownGuests = 200
 
 type CheckInListProps = {
   eventId: string
-  guests: readonly CheckInGuest[]
+  list: CheckInListView
+  past: boolean
   /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
 }
 
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
-export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInListProps): ReactNode {
-  const { shown, waiting, signedOut, refused, setCheckedIn: tick, add } = useCheckIns(eventId, guests)
+export function CheckInList({ eventId, list, past, opens, isOrganizer }: CheckInListProps): ReactNode {
+  const { shown, total, unsaved, signedOut, refused, setCheckedIn, add } = useCheckIns(eventId, list)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
+
   return (
-    <div className="grid max-w-[46rem] gap-6">
-      <p role="status" className="text-title">
-        {checkInSummary(shown)}
-      </p>
-      {waiting > 0 || signedOut ? (
-        <Notice tone="warning" title={signedOut ? t('You’re signed out.') : unsavedCheckInsText(waiting)}>
-          {signedOut ? (
-            <p>
-              {waiting > 0 ? `${unsavedCheckInsText(waiting)} ` : null}
-              {tRich('<link>Sign in</link> to go on. Nothing is lost.', {
-                link: <TextLink href={paths.signIn(paths.organizeDoor(eventId))} />,
-              })}
-            </p>
-          ) : (
-            t('We’ll keep trying. You can go on, and even reload this page.')
-          )}
-        </Notice>
-      ) : null}
-      {refused ? <Notice tone="error" title={refused} /> : null}
+    <div className="grid max-w-[46rem] grid-cols-1 gap-4">
+      <div role="status">
+        <p className="truncate text-title">{checkInSummary(shown)}</p>
+        <p className="h-5 truncate text-fine/5 text-muted">{checkInDetails(shown, total, past)}</p>
+      </div>
+      <SavingProblems eventId={eventId} unsaved={unsaved} signedOut={signedOut} refused={refused} />
       <TextInput
         scope="door"
         name="find"
@@ -74,27 +52,21 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
             setTyped('')
             return add(who)
           }}
-          undo={(personId) => tick({ personId, came: false })}
+          undo={(personId) => setCheckedIn({ personId, came: false })}
         />
       ) : null}
-      {found.length > 0 ? null : shown.length === 0 ? (
-        <EmptyState>{t('No RSVPs yet.')}</EmptyState>
-      ) : (
+      {shown.length === 0 ? <EmptyState>{t('No RSVPs yet.')}</EmptyState> : null}
+      {shown.length > 0 && found.length === 0 ? (
         <p className="text-muted">{t('No guest found. Try a part of the name.')}</p>
-      )}
+      ) : null}
       <ul className="grid gap-2">
         {found.slice(0, maxShownGuests).map((guest) => (
-          <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
-            <WithAvatar name={guest.name}>
-              <bdi>{guestDisplayName(guest)}</bdi>
-              <span className="block font-normal text-fine text-muted">{checkInStatusText(guest)}</span>
-            </WithAvatar>
-            <CheckInButton
-              guest={guest}
-              isOrganizer={isOrganizer}
-              onClick={() => tick({ personId: guest.personId, came: !guest.came })}
-            />
-          </li>
+          <CheckInListRow
+            key={guest.personId}
+            guest={guest}
+            isOrganizer={isOrganizer}
+            onPress={() => setCheckedIn({ personId: guest.personId, came: !guest.checkedIn })}
+          />
         ))}
       </ul>
       {found.length > maxShownGuests ? (
@@ -104,25 +76,4 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
       ) : null}
     </div>
   )
-}
-
-type CheckInButtonProps = { guest: CheckInGuest; isOrganizer: boolean; onClick: () => void }
-
-function CheckInButton({ guest, isOrganizer, onClick }: CheckInButtonProps): ReactNode {
-  const label = checkInButtonLabel(guest, isOrganizer)
-  if (!label) return isOrganizer ? null : <span className="shrink-0 text-fine text-muted">{t('Ask an organizer')}</span>
-  return (
-    <Button
-      type="button"
-      variant={guest.came || guest.state !== 'going' ? 'quiet' : 'secondary'}
-      aria-label={`${label} ${guestDisplayName(guest)}`}
-      onClick={onClick}
-    >
-      {label}
-    </Button>
-  )
-}
-
-function unsavedCheckInsText(waiting: number): string {
-  return t('{count, plural, one {# check-in isn’t} other {# check-ins aren’t}} saved yet.', { count: waiting })
 }

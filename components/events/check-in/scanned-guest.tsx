@@ -33,7 +33,7 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
         {t('Find the guest by name below.')}
       </Notice>
     )
-  const { personId, state, plusOnes, came } = guest
+  const { personId, state, plusOnes, checkedIn } = guest
   const label = checkInButtonLabel(guest, isOrganizer)
   return (
     <Card as="section" className="mb-8 grid gap-4" aria-label={t('Scanned guest')}>
@@ -44,14 +44,14 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
         {rsvpStateTexts()[state]}
         {plusOnes > 0 ? ` ${t('Brings {count, plural, one {# person} other {# people}}.', { count: plusOnes })}` : null}
       </p>
-      {came ? <Notice tone="success" title={t('Checked in.')} /> : null}
+      {checkedIn ? <Notice tone="success" title={t('Checked in.')} /> : null}
       {label ? (
         <SingleButtonForm
           action={action}
-          fields={{ id: eventId, personId, came: came ? 'false' : 'true' }}
+          fields={{ id: eventId, personId, came: checkedIn ? 'false' : 'true' }}
           className="grid justify-items-start gap-3"
         >
-          <SubmitButton variant={came ? 'secondary' : 'primary'}>{label}</SubmitButton>
+          <SubmitButton variant={checkedIn ? 'secondary' : 'primary'}>{label}</SubmitButton>
         </SingleButtonForm>
       ) : (
         <Notice tone="warning" title={isOrganizer ? t('Unblock them first.') : t('Ask an organizer.')} />

@@ -1,16 +1,19 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import {
   addPendingCheckIn,
-  type CheckInGuest,
+  type CheckInListView,
+  type CheckInRow,
   type PendingCheckIn,
   removeSavedCheckIn,
   type WalkInInput,
+  withLatestGuests,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
+import { postCheckIn } from './post-check-in.ts'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000
@@ -33,27 +36,11 @@ function savePendingCheckIns(key: string, checkIns: readonly PendingCheckIn[]): 
   }
 }
 
-type Problem = { code?: string; detail?: string }
-
-/** Posts a check-in. `personId` is the id that the server gave a walk-in guest, or else null. */
-async function postCheckIn(
-  eventId: string,
-  checkIn: PendingCheckIn,
-): Promise<{ answer: Response; personId: string | null }> {
-  const answer = await fetch('personId' in checkIn ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(checkIn),
-    signal: AbortSignal.timeout(10_000),
-  })
-  const created = answer.ok && !('personId' in checkIn) ? ((await answer.json()) as { personId: string }) : null
-  return { answer, personId: created?.personId ?? null }
-}
-
 type CheckInState = {
-  shown: CheckInGuest[]
-  /** How many check-ins are not saved yet. */
-  waiting: number
+  shown: CheckInRow[]
+  total: number | null
+  /** How many check-ins wait after a failed try. 0 while saving works. */
+  unsaved: number
   /** Whether the host has to sign in before anything can be saved. */
   signedOut: boolean
   /** Why the server rejected the last check-in, or null if it accepted it. */
@@ -64,10 +51,12 @@ type CheckInState = {
 }
 
 /** Check-ins wait in localStorage until they are saved, so they survive a lost connection or an expired session. */
-export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): CheckInState {
+export function useCheckIns(eventId: string, initial: CheckInListView): CheckInState {
   // Not translated: a storage key.
   const key = `door ${eventId}`
-  const [guests, setGuests] = useState(initialGuests)
+  const [guests, setGuests] = useState<readonly CheckInRow[]>(initial.guests)
+  const [total, setTotal] = useState(initial.total)
+  const [hasFailed, setFailed] = useState(false)
   const [checkIns, setCheckIns] = useState<readonly PendingCheckIn[]>([])
   const [signedOut, setSignedOut] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
@@ -98,21 +87,21 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
   /** Sends a check-in, and takes it out of the queue. Returns false if it has to stay there for a later try. */
   const send = useCallback(
     async (checkIn: PendingCheckIn): Promise<boolean> => {
-      const { answer, personId } = await postCheckIn(eventId, checkIn)
-      if (answer.status >= 500 || answer.status === 429) return false
+      const outcome = await postCheckIn(eventId, checkIn)
+      if (outcome.kind === 'try-again') return false
 
-      setSignedOut(answer.status === 401)
-      if (answer.status === 401) return false
+      setSignedOut(outcome.kind === 'signed-out')
+      if (outcome.kind === 'signed-out') return false
 
-      if (answer.ok) {
-        showSaved(checkIn, personId)
-      } else {
-        const { code, detail = t('That check-in wasn’t saved.') } = (await answer.json()) as Problem
+      if (outcome.kind === 'refused') {
+        const { code, detail = t('That check-in wasn’t saved.') } = outcome
         setRefused('name' in checkIn ? withLabel(checkIn.name, detail) : detail)
         // The person who is signed in now is not allowed to check guests in. Someone else may be, later.
         if (code === 'organizers-only') return false
       }
 
+      const personId = outcome.kind === 'saved' ? outcome.personId : null
+      if (outcome.kind === 'saved') showSaved(checkIn, personId)
       updateQueue(removeSavedCheckIn(pending.current, checkIn, personId))
       return true
     },
@@ -123,7 +112,13 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
     const answer = await fetch(paths.api.checkIn(eventId), { cache: 'no-store', signal: AbortSignal.timeout(10_000) })
 
     setSignedOut(answer.status === 401)
-    if (answer.ok) setGuests(((await answer.json()) as { guests: CheckInGuest[] }).guests)
+    if (!answer.ok) return
+
+    const { guests: latest, total = null } = (await answer.json()) as Partial<CheckInListView>
+    if (!latest) return
+
+    setGuests((rows) => withLatestGuests(rows, latest))
+    setTotal(total)
   }, [eventId])
 
   const sync = useCallback(async () => {
@@ -132,7 +127,9 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
     busy.current = true
     try {
       while (pending.current[0]) {
-        if (!(await send(pending.current[0]))) return
+        const isDone = await send(pending.current[0])
+        setFailed(!isDone)
+        if (!isDone) return
       }
       await reloadGuests()
     } catch {
@@ -160,7 +157,8 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
   }
   return {
     shown: withPendingCheckIns(guests, checkIns),
-    waiting: checkIns.length,
+    total,
+    unsaved: hasFailed ? checkIns.length : 0,
     signedOut,
     refused,
     setCheckedIn: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),

@@ -50,24 +50,6 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
   }
   return (
     <div className="grid gap-4">
-      {last ? (
-        <Notice tone="success" title={<bdi>{last.name}</bdi>}>
-          <span className="flex flex-wrap items-center gap-3">
-            {t('Added and checked in.')}
-            <Button
-              variant="secondary"
-              size="small"
-              aria-label={t('Undo adding {name}', { name: last.name })}
-              onClick={() => {
-                undo(last.id)
-                setLast(null)
-              }}
-            >
-              {t('Undo')}
-            </Button>
-          </span>
-        </Notice>
-      ) : null}
       <details
         className="fold"
         open={unfolded || missing !== ''}
@@ -101,6 +83,24 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
           </div>
         </form>
       </details>
+      {last ? (
+        <Notice tone="success" title={<bdi>{last.name}</bdi>}>
+          <span className="flex flex-wrap items-center gap-3">
+            {t('Added and checked in.')}
+            <Button
+              variant="secondary"
+              size="small"
+              aria-label={t('Undo adding {name}', { name: last.name })}
+              onClick={() => {
+                undo(last.id)
+                setLast(null)
+              }}
+            >
+              {t('Undo')}
+            </Button>
+          </span>
+        </Notice>
+      ) : null}
     </div>
   )
 }

@@ -146,7 +146,7 @@ function guestTableCaption({ found: count, similar }: GuestsPage, { search, show
     declined: t('{count, plural, one {# RSVP} other {# RSVPs}} declined', { count }),
     removed: t('{count, plural, one {# RSVP} other {# RSVPs}} removed', { count }),
     blocked: t('{count, plural, one {# RSVP} other {# RSVPs}} blocked', { count }),
-    came: t('{count, plural, one {# RSVP} other {# RSVPs}} checked in', { count }),
+    came: t('{count, plural, one {# RSVP} other {# RSVPs}} checked in or on the board', { count }),
     absent: t('{count, plural, one {# RSVP} other {# RSVPs}} not checked in', { count }),
   }
   return captions[show]

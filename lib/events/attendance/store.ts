@@ -34,10 +34,20 @@ export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" 
 export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
-const boardAttendance = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
+/**
+ * SQL: how many took part on the board of event `e`, with the people who vote on paper. Their number has no date, so it
+ * counts only if someone used the board during the event.
+ */
+const boardAttendance = Prisma.sql`(SELECT
+    CASE WHEN count(*) = 0 THEN 0 ELSE count(*) + (SELECT b."paperVoters" FROM "Board" b WHERE b."id" = e."id") END
+  FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
 const attendanceByCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
+
+/** SQL: how many people Check-in shows as here. Plus-ones count only with a check-in or a used link. */
+const guestListAttendance = Prisma.sql`(${attendanceByCheckInOrLink}
+  + (SELECT count(*) FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."cameAt" IS NULL AND ${guestAttended}))`
 
 /** SQL: whether anyone is recorded as having attended event `e` or an early discussion, or has rated it on the board. */
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
@@ -59,15 +69,18 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 /**
- * SQL: the attendance of past event `e`, as the largest of three counts: known people, check-ins and board
- * participants. It can be too low, but counts no one twice, except a guest with two browsers.
+ * SQL: the attendance of event `e` so far, as the largest of three counts: known people, the guest list and the board.
+ * It can be too low, but counts no one twice, except a guest with two browsers.
  */
-const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
-  THEN greatest(${knownAttendeeCount}, ${attendanceByCheckInOrLink}, ${boardAttendance})::int END`
+const attendanceSoFar = Prisma.sql`CASE WHEN ${isAttendanceKnown}
+  THEN greatest(${knownAttendeeCount}, ${guestListAttendance}, ${boardAttendance})::int END`
+
+const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() THEN ${attendanceSoFar} END`
+
+const attendanceInNotes = Prisma.sql`(SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')`
 
 /** SQL for event `e`'s attendance; null if it is not over or no one counted. A number in the published notes wins. */
-export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
-  (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
+export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(${attendanceInNotes}, ${recordedAttendance})`
 
 /**
  * SQL: the attendance of event `e` if it relies on the board's participants: either no one was checked in, or check-ins
@@ -80,6 +93,13 @@ export const boardDependentAttendance: Prisma.Sql = Prisma.sql`CASE WHEN ${board
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {
   const [row] = await tx.$queryRaw<{ came: number | null }[]>`
     SELECT ${attendanceCount} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+  return row?.came ?? null
+}
+
+/** Like `countAttendance`, but also before the event is over. */
+export async function countAttendanceSoFar(tx: Tx, eventId: string): Promise<number | null> {
+  const [row] = await tx.$queryRaw<{ came: number | null }[]>`
+    SELECT coalesce(${attendanceInNotes}, ${attendanceSoFar}) AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row?.came ?? null
 }
 

@@ -24,7 +24,10 @@ export const readDoor = operation({
           status: z.enum(['going', 'waitlisted', 'cancelled']),
           state: z.enum(rsvpStates),
           plusOnes: z.int().min(0),
-          came: z.boolean(),
+          came: z.boolean().describe('Whether the guest is here: they are checked in, or took part on the board.'),
+          checkedIn: z
+            .boolean()
+            .describe('Whether the guest was checked in, or used their personal link. Only this can be taken back.'),
           online: z.boolean().describe('Whether the guest joined the online meeting by their personal link.'),
           seatOnline: z.boolean().describe('Whether the guest has an online seat, at an event with separate seats.'),
           walkIn: z
@@ -32,6 +35,11 @@ export const readDoor = operation({
             .describe('Whether the guest came without an RSVP. Undoing the check-in removes such a guest.'),
         }),
       ),
+      total: z
+        .int()
+        .min(0)
+        .nullable()
+        .describe('How many people came so far, with or without an RSVP. Null if no one was counted.'),
     }),
   },
   refusals: { ...hostRefusals, 404: ['no-such-event'] },
@@ -43,7 +51,7 @@ export const checkInGuest = operation({
   tag: 'organizing',
   access: 'moderators-and-hosts',
   summary:
-    'Marks a guest as here, or takes that back. Only organizers can check in someone who is unapproved, declined or removed, and no one a blocked person. Sending it again changes nothing.',
+    'Checks a guest in, or takes that back. A guest who took part on the board stays here. Only organizers can check in someone who is unapproved, declined or removed, and no one a blocked person. Sending it again changes nothing.',
   byToken: true,
   params: eventParams,
   body: checkInBody,

@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { communityUsesCheckIn } from '#lib/events/attendance/store'
+import { communityUsesCheckIn, countAttendanceSoFar } from '#lib/events/attendance/store'
 import { listWalkIns } from '#lib/events/attendance/store-walk-ins'
 import { maySeeEvent } from '#lib/events/policy'
 import { checkMaySeeGuests } from '#lib/events/roles/queries'
@@ -9,7 +10,7 @@ import { findEvent } from '#lib/events/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { listCheckInGuests } from './store.ts'
-import type { CheckInGuest } from './view.ts'
+import type { CheckInListView } from './view.ts'
 
 /**
  * Checks that the actor may check guests in. Organizers always may. Once the event is published, so may its moderators,
@@ -28,9 +29,11 @@ export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Re
 }
 
 /** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
-export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: CheckInGuest[] }>> {
+export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<CheckInListView>> {
   const event = await checkMayCheckIn(actor, eventId)
-  return event.ok ? ok({ guests: await listCheckInGuests(eventId, actor) }) : event
+  if (!event.ok) return event
+
+  return ok({ guests: await listCheckInGuests(eventId, actor), total: await countAttendanceSoFar(db(), eventId) })
 }
 
 /** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */

@@ -1,4 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { countAttendanceSoFar } from '#lib/events/attendance/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { checkMaySeeGuests } from '#lib/events/roles/queries'
 import { isActiveRsvp } from '#lib/events/rules-guest-state'
@@ -27,6 +29,11 @@ export async function getAllGuests(
     questions: questionsOf(event.value),
     guests: await store.listAllGuests(eventId, actor),
   })
+}
+
+/** How many came so far, with or without an RSVP. Null if no one was counted, or the actor may not see the guests. */
+export async function getAttendanceSoFar(actor: Actor, eventId: string): Promise<number | null> {
+  return (await checkMaySeeGuests(actor, eventId)).ok ? countAttendanceSoFar(db(), eventId) : null
 }
 
 /** The guests who await approval. Empty if the actor may not see the guests. */

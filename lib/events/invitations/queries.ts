@@ -21,8 +21,8 @@ import {
 import {
   countInvitees,
   type InvitationAnswer,
-  type Invitee,
   type InviteeCounts,
+  type ListedInvitee,
   listByAnswer,
 } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
@@ -102,7 +102,7 @@ const maxListedInvitees = 200
 export type InviteeGroup = {
   answer: InvitationAnswer
   count: number
-  people: Pick<Invitee, 'name' | 'email'>[]
+  people: ListedInvitee[]
 }
 
 /** Who can't make it, and who hasn't answered. Leaves out empty groups. Empty for everyone but organizers. */

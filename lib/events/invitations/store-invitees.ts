@@ -53,13 +53,19 @@ const groupSql = (eventId: string, answer: InvitationAnswer) =>
     ? Prisma.sql`(SELECT "name", "email" FROM ${cantMakeItSql} c WHERE "eventId" = ${eventId}::uuid)`
     : Prisma.sql`(SELECT "name", "email" FROM ${inviteesSql(eventId)} v WHERE "isUnanswered")`
 
+/** `hasRsvp` is true for someone who said no by canceling their RSVP. */
+export type ListedInvitee = Pick<Invitee, 'name' | 'email'> & { hasRsvp: boolean }
+
 export function listByAnswer(
   tx: Tx,
   eventId: string,
   answer: InvitationAnswer,
   limit: number,
-): Promise<Pick<Invitee, 'name' | 'email'>[]> {
-  return tx.$queryRaw`SELECT * FROM ${groupSql(eventId, answer)} g ORDER BY "name", "email" LIMIT ${limit}`
+): Promise<ListedInvitee[]> {
+  return tx.$queryRaw`
+    SELECT g.*, EXISTS (SELECT FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+                         WHERE r."eventId" = ${eventId}::uuid AND p."email" = g."email") AS "hasRsvp"
+      FROM ${groupSql(eventId, answer)} g ORDER BY "hasRsvp", "name", "email" LIMIT ${limit}`
 }
 
 export type InviteeCounts = Record<'invited' | InvitationAnswer, number>

@@ -45,7 +45,7 @@ it('shows the answer to organizers only, creates no account, and can be taken ba
   for (const _twice of [1, 2]) valued(await decline(sue))
 
   expect(await getInviteeGroups(olga, first)).toMatchObject([
-    { answer: 'declined', people: [{ email: sue.email }] },
+    { answer: 'declined', people: [{ email: sue.email, hasRsvp: false }] },
     { answer: 'unanswered', people: [{ name: 'Ana' }] },
   ])
   expect(await getInviteeGroups(ana, first)).toEqual([])
@@ -130,7 +130,10 @@ it('counts and lists an RSVP that its guest canceled, invited or not, also after
 
   await editOne(first, { date: '2099-01-09' }, tell)
   expect(await counts()).toEqual({ invited: 2, declined: 2, unanswered: 1 })
-  expect((await getInviteeGroups(olga, first))[0]?.people).toMatchObject([{ name: 'Ana' }, { name: 'Bo' }])
+  expect((await getInviteeGroups(olga, first))[0]?.people).toMatchObject([
+    { name: 'Ana', hasRsvp: true },
+    { name: 'Bo', hasRsvp: true },
+  ])
   expect(await newsFor(ana)).not.toContain('Changed')
 })
 

@@ -7,6 +7,8 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { hasAttended } from '#lib/events/attendance/store'
+import { checkIn } from '#lib/events/check-in/commands'
+import { getCheckInList } from '#lib/events/check-in/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/feedback/schema'
 import { getGuests } from '#lib/events/guests/queries'
 import { invitationToken } from '#lib/events/invitations/mail'
@@ -76,6 +78,33 @@ describe('the count', () => {
     await joins(await seated('Dev'), event.id)
     await close()
     expect(await came()).toBe(4)
+  })
+
+  it('adds guests on the board to the plus-ones and walk-ins at the door', async () => {
+    const { event, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
+    await seated('Ada', { cameAt: new Date(), plusOnes: 2 })
+    await db().walkIn.create({ data: { id: newId(), eventId: event.id, name: 'Ben', cameAt: new Date() } })
+    await joins(await seated('Cleo', { plusOnes: 1 }), event.id)
+    await close()
+    expect(await came()).toBe(5)
+  })
+
+  it('adds people on paper to those on the board, also after the votes were reset', async () => {
+    const { event, olga, close, came } = await aRunningEvent({ mode: 'in-person' })
+    await aGuest(event.id)
+    accepted(await run(olga.claim, event.id, { type: 'set-phase', phase: 'voting' }))
+    accepted(await run(olga.claim, event.id, { type: 'set-paper-voters', count: 2 }))
+    accepted(await run(olga.claim, event.id, { type: 'fresh-ballots' }))
+    await close()
+    expect(await came()).toBe(4)
+  })
+
+  it('has no people on paper if the board wasn’t used at the event', async () => {
+    const { event, olga, came } = await aRunningEvent({ startsAt: fromNow(5 * hour), endsAt: fromNow(6 * hour) })
+    accepted(await run(olga.claim, event.id, { type: 'set-phase', phase: 'voting' }))
+    accepted(await run(olga.claim, event.id, { type: 'set-paper-voters', count: 2 }))
+    await db().event.update({ where: { id: event.id }, data: { startsAt: fromNow(-2 * hour), endsAt: fromNow(-hour) } })
+    expect(await came()).toBeNull()
   })
 
   it('is unknown if only the moderator used the board', async () => {
@@ -206,5 +235,36 @@ describe('a guest who joined the board through a personal link to the call', () 
     const actor = { ...actorOf(ada, 'member'), email: ada.email }
     accepted(await deleteOwnAccount(actor, { email: ada.email, words: false }))
     expect((await db().participant.findFirstOrThrow({ where: { id: guest } })).name).toBe(after)
+  })
+})
+
+describe('the check-in list', () => {
+  it('has a guest on the board as here, before and after a check-in, and the total so far', async () => {
+    const { event, olga, seated } = await aRunningEvent({ mode: 'in-person' })
+    const organizer = actorOf(olga, 'organizer')
+    const list = async () => accepted(await getCheckInList(organizer, event.id))
+    const ada = await seated('Ada')
+    await seated('Ben')
+    expect(await list()).toMatchObject({ total: null })
+
+    await joins(ada, event.id)
+    await aGuest(event.id)
+    const onBoard = { guests: [{ came: true, checkedIn: false }, { came: false }], total: 2 }
+    expect(await list()).toMatchObject(onBoard)
+
+    accepted(await checkIn(organizer, event.id, { personId: ada.personId, came: true }))
+    expect((await list()).guests[0]).toMatchObject({ came: true, checkedIn: true })
+    accepted(await checkIn(organizer, event.id, { personId: ada.personId, came: false }))
+    expect(await list()).toMatchObject(onBoard)
+  })
+
+  it('doesn’t reveal an author who never opened the board under the Chatham House Rule', async () => {
+    const { event, olga, seated } = await aRunningEvent({ chathamHouse: true })
+    const [ada, ben] = [await seated('Ada'), await seated('Ben')]
+    for (const guest of [ada, ben]) await joins(guest, event.id)
+    await db().participant.updateMany({ where: { personId: ben.personId }, data: { listed: false } })
+
+    const { guests } = accepted(await getCheckInList(actorOf(olga, 'organizer'), event.id))
+    expect(guests.map(({ came }) => came)).toEqual([true, false])
   })
 })

@@ -3,10 +3,12 @@ import {
   addPendingCheckIn,
   type CheckInGuest,
   checkInButtonLabel,
+  checkInDetails,
   checkInStatusText,
   checkInSummary,
   removeSavedCheckIn,
   searchCheckInList,
+  withLatestGuests,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 
@@ -19,6 +21,7 @@ const guest = (name: string, change: Partial<CheckInGuest> = {}): CheckInGuest =
     state: 'going',
     plusOnes: 0,
     came: false,
+    checkedIn: change.came ?? false,
     online: false,
     seatOnline: false,
     walkIn: false,
@@ -48,9 +51,33 @@ it('counts who is here among the people with a seat, and walk-ins', () => {
   expect(checkInSummary(guests)).toBe('1 of 2 here')
   const all = guests.map((each) => ({ ...each, came: true }))
   expect(checkInSummary(all)).toBe('3 of 3 here')
-  expect(checkInSummary(all.map((each) => ({ ...each, online: each.name === 'Bo' })))).toBe(
-    '3 of 3 here, 1 of them online',
-  )
+})
+
+it('has the event’s total below, and how many are online', () => {
+  const all = [guest('Ana', { came: true }), guest('Bo', { came: true, online: true })]
+  expect(checkInDetails(all, 8, false)).toBe('8 in all, with or without an RSVP · 1 online')
+  expect(checkInDetails(guests, null, false)).toBe('')
+  expect(checkInDetails(all, 1, false), 'one check-in is unsaved').toMatch(/^2 in all/)
+  expect(checkInDetails(all, 1, true), 'the notes have a lower number').toMatch(/^1 in all/)
+})
+
+it('shows a guest on the board as here, with nothing to undo, and counts their plus-ones after a check-in', () => {
+  const ana = guest('Ana', { came: true, checkedIn: false, plusOnes: 1 })
+  expect([checkInStatusText(ana), checkInButtonLabel(ana, false)]).toEqual(['Here on the board · +1', 'Check in'])
+  expect(checkInSummary([ana])).toBe('1 of 2 here')
+  expect(checkInSummary(withPendingCheckIns([ana], [{ personId: 'Ana', came: true }]))).toBe('2 of 2 here')
+  expect(withPendingCheckIns([ana], [{ personId: 'Ana', came: false }])).toEqual([ana])
+})
+
+it('keeps every row in its place when the list changes', () => {
+  const rows = withLatestGuests(guests, [guest('Al'), guest('Cy', { came: true }), guest('José')])
+  expect(rows.map((row) => [row.name, checkInStatusText(row)])).toEqual([
+    ['José', ''],
+    ['Bo', 'Removed'],
+    ['Cy', 'Here'],
+    ['Al', ''],
+  ])
+  expect(checkInSummary(rows)).toBe('1 of 3 here')
 })
 
 it('counts people, with those whom guests bring along', () => {
@@ -61,9 +88,9 @@ it('counts people, with those whom guests bring along', () => {
 it('shows people without an RSVP until they are taken back', () => {
   const cy = { id: 'new', name: 'Cy', email: 'cy@example.org' }
   const away = { personId: 'new', came: false }
-  expect(withPendingCheckIns(guests, [cy])[0]).toMatchObject({ personId: 'new', name: 'Cy', came: true })
+  expect(withPendingCheckIns(guests, [cy]).at(-1)).toMatchObject({ personId: 'new', name: 'Cy', came: true })
   const both = addPendingCheckIn(addPendingCheckIn([], cy), away)
-  expect(withPendingCheckIns(guests, both)).toHaveLength(guests.length)
+  expect(withPendingCheckIns(guests, both).at(-1)).toMatchObject({ personId: 'new', came: false, gone: true })
   // The site knows the email address, and so another id.
   expect(removeSavedCheckIn(both, cy, 'known')).toEqual([{ personId: 'known', came: false }])
   expect(removeSavedCheckIn(both, away, null)).toEqual([cy])

@@ -51,7 +51,8 @@ export default async function DoorPage({
         key={String(scanned)}
         eventId={id}
         isOrganizer={mayEditEvents(actor)}
-        guests={guests}
+        list={door.value}
+        past={event.value.overAt <= now}
         opens={opensAt && { at: opensAt.toISOString(), now: opensAt <= now }}
       />
     </OrganizeEventLayout>

@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
+import { AttendanceLine } from '#components/events/guests/attendance-line.tsx'
 import { formatEmailRecipients } from '#components/events/guests/format-email-recipients.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
@@ -15,7 +16,13 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getWalkIns } from '#lib/events/check-in/queries'
-import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
+import {
+  getAllGuests,
+  getAttendanceSoFar,
+  getGuests,
+  getGuestsToApprove,
+  getRemovableGuest,
+} from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { getInviteeGroups } from '#lib/events/invitations/queries'
@@ -54,6 +61,7 @@ export default async function GuestsPage({
   const copied = addresses && guests.counts.all <= maxCopiedAddresses ? await getAllGuests(actor, id) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
+  const total = await getAttendanceSoFar(actor, id)
   const invitees = past ? [] : await getInviteeGroups(actor, id)
   const declines = guestToRemove?.state === 'to-approve'
   const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
@@ -87,6 +95,7 @@ export default async function GuestsPage({
           />
         </Section>
       ) : null}
+      <AttendanceLine withRsvp={guests.counts.came} total={total} past={past} />
       {guests.counts.all === 0 ? (
         <EmptyState>{emptyGuestListText(event.status, past)}</EmptyState>
       ) : (
@@ -150,7 +159,7 @@ export default async function GuestsPage({
           {t('Import guests')}
         </ButtonLink>
       ) : null}
-      <InviteeGroups groups={invitees} />
+      <InviteeGroups groups={invitees} canceled={guests.counts.cancelled} />
       {mayChangeGuests ? (
         <Section title={t('Add a guest')} className="mt-12">
           <AddGuestForm action={add} eventId={id} separate={event.separateSeats} />

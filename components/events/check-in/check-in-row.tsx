@@ -1,0 +1,61 @@
+import { type MouseEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
+import { WithAvatar } from '#components/organize/with-avatar.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { type CheckInRow, checkInButtonLabel, checkInStatusText } from '#lib/events/check-in/view'
+import { guestDisplayName } from '#lib/events/guests/view'
+import { t } from '#lib/translation/t'
+
+/** How long a button ignores presses after it changed between Check in and Undo. */
+const ignorePressesMs = 500
+
+type Props = { guest: CheckInRow; isOrganizer: boolean; onPress: () => void }
+
+/** A guest and their button. The row has the same height in every state, so that a change moves no other row. */
+export function CheckInListRow({ guest, isOrganizer, onPress }: Props): ReactNode {
+  const status = checkInStatusText(guest)
+
+  return (
+    <li className="grid min-h-14 grid-cols-[minmax(0,1fr)_8.5rem] items-center gap-2 border-b border-line pb-2">
+      <WithAvatar name={guest.name}>
+        <span className={status ? 'block' : 'block py-2.5'}>
+          <bdi>{guestDisplayName(guest)}</bdi>
+        </span>
+        {status ? <span className="block truncate font-normal text-fine/5 text-muted">{status}</span> : null}
+      </WithAvatar>
+      {guest.gone ? null : <CheckInButton guest={guest} isOrganizer={isOrganizer} onPress={onPress} />}
+    </li>
+  )
+}
+
+function CheckInButton({ guest, isOrganizer, onPress }: Props): ReactNode {
+  const hasJustChanged = useHasJustChanged(guest.checkedIn)
+  const label = checkInButtonLabel(guest, isOrganizer)
+  if (!label)
+    return isOrganizer ? null : <span className="text-center text-fine text-muted">{t('Ask an organizer')}</span>
+
+  // Not every browser counts taps in `detail`. The time also covers another host who checks in the same guest.
+  const press = (event: MouseEvent) => {
+    if (event.detail < 2 && !hasJustChanged()) onPress()
+  }
+
+  return (
+    <Button
+      variant={guest.came || guest.state !== 'going' ? 'quiet' : 'secondary'}
+      className="whitespace-nowrap"
+      aria-label={`${label} ${guestDisplayName(guest)}`}
+      onClick={press}
+    >
+      {label}
+    </Button>
+  )
+}
+
+function useHasJustChanged(value: boolean): () => boolean {
+  const last = useRef({ value, changedAt: Number.NEGATIVE_INFINITY })
+
+  useLayoutEffect(() => {
+    if (last.current.value !== value) last.current = { value, changedAt: performance.now() }
+  }, [value])
+
+  return () => performance.now() - last.current.changedAt < ignorePressesMs
+}

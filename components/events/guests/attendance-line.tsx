@@ -1,0 +1,13 @@
+import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/wording'
+
+type Props = { withRsvp: number; total: number | null; past: boolean }
+
+/** Puts the event's total beside the list's own number, which leaves out everyone without an RSVP. */
+export function AttendanceLine({ withRsvp, total, past }: Props): ReactNode {
+  if (total === null) return null
+
+  const counts = t('{count} with an RSVP, {total} in all', { count: withRsvp, total })
+  return <p className="mb-4 font-semibold">{withLabel(past ? t('Came') : t('Here'), counts)}</p>
+}
