@@ -7,6 +7,7 @@ import { EventStatusLine } from '#components/events/overview/event-status-line.t
 import { OrganizerNextStep } from '#components/events/overview/organizer-next-step.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getAnnouncementState, getInviteeCounts } from '#lib/events/invitations/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
 import { getEvent, type ManagedEvent } from '#lib/events/pages/queries'
@@ -25,11 +26,13 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   const actor = await currentActor()
   const now = new Date()
   const past = event.overAt <= now
-  const [view, announcement, invitees, topics, ratings] = await Promise.all([
+  const takesTopics = !past && !event.boardIsClosed && event.status !== 'cancelled'
+  const [view, announcement, invitees, topics, leftOver, ratings] = await Promise.all([
     loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
     getInviteeCounts(actor, event.id),
     getTopicCount(actor, event.id),
+    takesTopics ? getCarryOverTopicTitles(actor, event.id) : [],
     past ? getEventRatings(actor, event.id) : null,
   ])
   if (!view) return children
@@ -48,7 +51,14 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
         </p>
       </div>
       <div className="self-start max-sm:col-span-full">
-        <EventStatistics event={view} past={past} invitees={invitees} topics={topics} ratings={ratings} />
+        <EventStatistics
+          event={view}
+          past={past}
+          invitees={invitees}
+          topics={topics}
+          leftOver={leftOver.length}
+          ratings={ratings}
+        />
       </div>
       {event.status === 'published' ? (
         <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">

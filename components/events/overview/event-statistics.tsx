@@ -22,10 +22,12 @@ type Props = {
   /** Null if the viewer may not see these numbers. */
   invitees: { invited: number; declined: number; unanswered: number } | null
   topics: number
+  /** How many topics of earlier events wait for someone to bring them up. */
+  leftOver?: number
   ratings: Ratings | null
 }
 
-export function EventStatistics({ event, past, invitees, topics, ratings }: Props): ReactNode {
+export function EventStatistics({ event, past, invitees, topics, leftOver = 0, ratings }: Props): ReactNode {
   const { going, waiting, pools, came } = event
   const seats: Figure[] = pools
     ? seatModes.map((mode) => [
@@ -44,6 +46,7 @@ export function EventStatistics({ event, past, invitees, topics, ratings }: Prop
         ...waitlist,
         [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
       ]
+  if (leftOver > 0) figures.push([t('left over'), leftOver])
   if (invitees) figures.unshift([t('invited'), invitees.invited])
   return (
     <dl className="flex flex-wrap gap-x-6 gap-y-3 sm:gap-x-8">

@@ -63,11 +63,14 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
     ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
 }
 
+/** This close to the start, an email is too late to bring anyone. */
+const topicToDosEndMs = 2 * 3_600_000
+
 /** The to-dos about the topics of events that start soon. Sending topics also accepts them, so an event has at most one. */
 export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
 
-  const soon = { gt: new Date(), lte: new Date(Date.now() + topicsMessageLeadMs) }
+  const soon = { gt: new Date(Date.now() + topicToDosEndMs), lte: new Date(Date.now() + topicsMessageLeadMs) }
   const events = await db().event.findMany({
     where: { ...publishedEvents, startsAt: soon },
     orderBy: { startsAt: 'asc' },

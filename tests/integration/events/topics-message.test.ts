@@ -7,7 +7,7 @@ import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { aGuest, aTopic } from '#tests/support/board'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
 import { announce, decline, invitationOf, mailsTo, newsFor, timesIn } from '#tests/support/invited-people'
 import { aSubscriber } from '#tests/support/three-events'
 
@@ -55,6 +55,17 @@ it.each([
 ])('isn’t offered %s', async (_when, days, titles) => {
   const { send, toDos } = await invitedIn(days, titles)
   expect([await toDos(), codeOf(await send(''))]).toEqual([[], 'not-offered'])
+})
+
+it('leaves To do two hours before the start', async () => {
+  const { id, toDos } = await invitedIn(2)
+  const toDosWithStartIn = async (ms: number) => {
+    await db().event.update({ where: { id }, data: { startsAt: fromNow(ms) } })
+    return toDos()
+  }
+
+  expect(await toDosWithStartIn(2.1 * hour)).toMatchObject([{ kind: 'send-topics' }])
+  expect(await toDosWithStartIn(1.9 * hour)).toEqual([])
 })
 
 it('refuses if none of the previewed topics is left', async () => {

@@ -1,6 +1,7 @@
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
+import { InviteeGroups } from '#components/events/guests/invitee-groups.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
@@ -31,9 +32,20 @@ it('shows an event’s numbers before and after it', () => {
   expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
     'invited 300 going 12 of 20 can’t make it 8 no answer 280 waitlist 0 topics 6',
   )
+  expect(shown({ past: false, topics: 0, leftOver: 2 })).toMatch(/topics 0 left over 2$/)
   expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
   expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
   expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
+})
+
+it('doesn’t name a canceled RSVP again below the guest list', () => {
+  const sue = { name: 'Sue', email: 'sue@example.org', hasRsvp: false }
+  const bo = { name: 'Bo', email: 'bo@example.org', hasRsvp: true }
+  const shown = (...people: (typeof sue)[]) =>
+    words(createElement(InviteeGroups, { groups: [{ answer: 'declined', count: people.length, people }], canceled: 1 }))
+
+  expect(shown(sue, bo)).toBe('Can’t make it (2) Sue sue@example.org 1 RSVP canceled')
+  expect(shown(bo)).toBe('')
 })
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
