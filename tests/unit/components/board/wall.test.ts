@@ -238,7 +238,7 @@ it('asks for the closing round and leads with its takeaways, without hidden ones
 
 it('shows where the hour went until there is a takeaway, and stops asking once the closing round is over', () => {
   const closed = room.closed(room.discussing(room.collecting()))
-  expect(wordsOf(wall(closed))).toContain(`Add your takeaway on your phone. 1 minute 1 min ${roomTopics[0]}`)
+  expect(wordsOf(wall(closed))).toContain(`Add your takeaway on your phone. 1 minute &lt; 1 min ${roomTopics[0]}`)
   expect(wall({ ...closed, closedAt: noon - minutes(25 * 60) })).not.toContain('Add your takeaway')
 })
 
