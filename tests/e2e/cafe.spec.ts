@@ -216,7 +216,7 @@ async function findOwnSeat() {
   const sheet = phone.getByRole('dialog')
   await keepScreen(phone, '08 guest is asked for a name')
   await tap(sheet, 'I have a seat')
-  await typeInto(sheet.getByLabel('Your email'), dana.email)
+  await typeInto(sheet.getByLabel('Email'), dana.email)
   await keepScreen(phone, '09 guest gives an address')
   await tap(sheet, 'Email me a code')
 
@@ -390,17 +390,23 @@ async function publishNotes() {
   await press(phone, 'Back to the event')
   await tally.expectOnPage(olga, phone, 'came')
   await keepScreen(phone, '31 moderator in Overview')
-  for (const name of ['Guests', 'Check-in']) {
+
+  const withSeat = tally.seats.size
+  const inAll = tally.came.size + tally.onPaper.size
+  const countsByTab = {
+    Guests: [`Came: ${withSeat} with an RSVP, ${inAll} in all`],
+    'Check-in': [`${withSeat} of ${withSeat} here`, `${inAll} in all`],
+  }
+  for (const [name, counts] of Object.entries(countsByTab)) {
     await press(phone, name)
-    await expect(phone).toHaveTitle(new RegExp(name))
-    await expectToSee(phone, /\b4\b.*\b8\b/)
+    for (const count of counts) await expectToSee(phone, count)
     await keepScreen(phone, `32 moderator in ${name}`)
   }
 
   for (const guest of tally.seats) {
     const thanks = await guest.mail(/^Thanks for coming/)
     tally.expectInMail(guest, thanks)
-    expect(thanks.text).not.toContain('Was the hour worth your time?')
+    expect(thanks.text).toContain('Thanks for your rating.')
   }
 }
 

@@ -1,5 +1,6 @@
-import { bidiIsolate, formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
+import { topicMinutesText } from '#components/ui/topic-time-ring.tsx'
 import { type Id, votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
@@ -42,7 +43,7 @@ export function topicFactsOf(state: BoardState, topicId: Id): string {
     bylineOf(state, topicId),
     introducerTextOf(state, topicId),
     table && t('table {table}', { table }),
-    status === 'discussed' && formatMinutesSeconds(spentMs),
+    status === 'discussed' && topicMinutesText(spentMs),
     status === 'discussed' && continued > 0 && extendedText(continued),
     dropped && t('dropped'),
     !votingHasEnded(state.view.phase) &&

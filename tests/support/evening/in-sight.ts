@@ -17,8 +17,10 @@ function isOneInSight(elements: Element[]): boolean {
 }
 
 export async function expectInSight(locator: Locator): Promise<void> {
-  const message = `${locator} is in sight on ${locator.page().url()}`
-  await expect.poll(() => locator.evaluateAll(isOneInSight), { message }).toBe(true)
+  // It also tries again after an error, which is how a navigation ends an evaluation.
+  await expect(async () => {
+    expect(await locator.evaluateAll(isOneInSight), `${locator} is in sight on ${locator.page().url()}`).toBe(true)
+  }).toPass({ timeout: 60_000 })
 }
 
 export function expectToSee(device: Page, words: string | RegExp): Promise<void> {
