@@ -5,6 +5,7 @@ import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
 import { EditTakeawayForm, TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
+import { SignInSheet } from '#components/board/seat/sign-in-sheet.tsx'
 import { ShortcutList } from '#components/board/shortcuts/shortcut-list.tsx'
 import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
 import { ChooseTableSheet } from '#components/board/tables/choose-table.tsx'
@@ -35,6 +36,7 @@ const titles = perLanguage(() => ({
   share: t('Share'),
   people: t('People on this board'),
   name: t('Change your name'),
+  'sign-in': t('Sign in to your seat'),
   missed: t('While you were away'),
   alerts: t('Sounds and alerts'),
   shortcuts: t('Keyboard shortcuts'),
@@ -75,6 +77,8 @@ export function DialogContent({ dialog, close }: { dialog: DialogRequest; close:
       return <ShareSheet />
     case 'join':
       return <JoinPrompt close={close} />
+    case 'sign-in':
+      return <SignInSheet idea={dialog.idea ?? ''} leave={close} />
     case 'people':
       return <ParticipantList />
     case 'name':

@@ -16,6 +16,7 @@ const dialogsWithField: readonly DialogRequest['kind'][] = [
   'propose',
   'edit',
   'join',
+  'sign-in',
   'name',
   'edit-note',
   'edit-takeaway',

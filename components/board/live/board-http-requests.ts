@@ -37,7 +37,7 @@ export function leaveBoard(boardId: Id, only?: 'guest' | 'seat'): Promise<Outcom
   return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId) + (only ? `?only=${only}` : ''), {}))
 }
 
-async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {
+export async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {
   try {
     const response = await request
     return response.ok ? { ok: true } : { ok: false, refusal: await readRefusalFromResponse(response) }
@@ -71,7 +71,7 @@ export async function fetchEarlierTopics(boardId: Id): Promise<Earlier> {
   return response.json()
 }
 
-function postJson(address: string, body: unknown): Promise<Response> {
+export function postJson(address: string, body: unknown): Promise<Response> {
   return fetch(address, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

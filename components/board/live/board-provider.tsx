@@ -28,6 +28,7 @@ type Props = {
 export function BoardProvider({ first, serve, table, children }: Props): ReactNode {
   const [live] = useState(() => createBoardLive(first, serve?.(), table))
   useEffect(() => live.start(), [live])
+  useEffect(() => live.adoptSignIn(first), [live, first])
   return <BoardContext value={live}>{children}</BoardContext>
 }
 

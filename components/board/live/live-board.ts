@@ -330,6 +330,23 @@ export function createBoardLive(
     return outcome
   }
 
+  /** Goes on as the member of a newly rendered page, then runs the command that prompted them to sign in. */
+  function adoptSignIn(page: InitialBoardState): void {
+    if (!page.viewer.member || store.get().viewer.member) return
+
+    store.batch(() => {
+      store.signIn(page.viewer)
+      store.applySnapshot(page.view)
+      store.applyMe(page.me)
+    })
+    connection.restart(true)
+
+    const { me, joinFor } = store.get()
+    // Join now, as on typing. Otherwise a topic without a name would be refused on its second press too.
+    if (joinFor) void membership.join(true)
+    if (me) endJoinRequest(true)
+  }
+
   return {
     boardId,
     store,
@@ -355,6 +372,7 @@ export function createBoardLive(
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, keepName: true, ...(store.get().viewer.member && { member: true as const }) }),
     join,
+    adoptSignIn,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
     endJoinPrompt: (): void => endJoinRequest(store.get().me !== null),
     /** Makes this browser's guest one participant with its seat or its member. */

@@ -260,6 +260,11 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       server = { ...server, me }
       recompute(text === null ? {} : { news: announcement(text, 'own') })
     },
+    /** Treats the viewer as this member from now on. */
+    signIn(member: Viewer): void {
+      viewer = member
+      recompute({ viewer, signedOut: false, news: announcement(t('You’re signed in.'), 'own') })
+    },
     /** Handles the end of a session or seat: deletes the drafts, and treats the viewer as a visitor from now on. */
     signOut(): void {
       const { member, seat } = viewer

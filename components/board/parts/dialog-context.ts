@@ -7,7 +7,7 @@ export type DialogRequest =
   | { kind: 'menu' | 'share' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
   | { kind: 'settings' | 'phase-timer' | 'paper' | 'reset-votes' | 'tables' | 'choose-table' | 'speakers' }
   | { kind: 'close' | 'carry-over' | 'edit-takeaway' }
-  | { kind: 'propose'; idea?: string }
+  | { kind: 'propose' | 'sign-in'; idea?: string }
   | { kind: 'topic' | 'edit' | 'merge'; topicId: Id }
   | { kind: 'note' | 'edit-note' | 'takeaway'; lineId: Id }
   | { kind: 'confirm'; title: string; text: string; choices: { yes: string; command: CommandDraft }[] }
