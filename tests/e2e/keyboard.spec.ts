@@ -222,11 +222,13 @@ test('a board works by keyboard and has a single live region', async ({ page, br
 
   await moderator.to(/^People on this board/, true)
   await moderator.press('Enter')
+  await moderator.use('More for Kim (guest)')
   await moderator.use('Remove Kim from the board')
   await expect(page.getByRole('heading', { name: /Remove .*Kim/ })).toBeVisible()
   await moderator.use('Cancel')
   await moderator.left(/^People on this board/)
   await moderator.press('Enter')
+  await moderator.use('More for Kim (guest)')
   await moderator.use('Remove Kim from the board')
   await moderator.use('Remove')
   await expect(said(guest)).toContainText('A moderator removed you from this board.')

@@ -13,7 +13,8 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const leave = useLeaveBoard('leave', { keepsCall: false })
   const name = useBoard(({ me }) => me?.name ?? '')
-  const staysHere = useBoard(({ view, me }) => view.stage === 'closed' || !me?.guest)
+  const staysHere = useBoard(({ me }) => !me?.guest)
+  const isClosed = useBoard(({ view }) => view.stage === 'closed')
   const [errors, setErrors] = useState<string[]>([])
 
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
@@ -43,7 +44,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      {/* Members sign out instead. No one can join a closed board, which has “I’m someone else” at its top. */}
+      {/* Members sign out instead. */}
       {staysHere ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">
@@ -53,7 +54,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
             {t('Topics and votes from this browser stay on the board, but no one can change them from here anymore.')}
           </p>
           <Button size="small" variant="secondary" onClick={() => void leave()}>
-            {t('Join as someone else')}
+            {isClosed ? t('I’m someone else') : t('Join as someone else')}
           </Button>
           <RefusalMessage place="leave" />
         </section>

@@ -1,24 +1,42 @@
 'use client'
 
-import { type ReactNode, useEffect } from 'react'
-import { useBoard } from '#components/board/live/board-provider.tsx'
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
+import { readSignInProgress } from '#components/board/seat/sign-in-progress.ts'
+import { SignInSheet } from '#components/board/seat/sign-in-sheet.tsx'
 
 /** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
 export function JoinPrompt({ close }: { close: () => void }): ReactNode {
+  const { boardId } = useBoardLive()
   const isSettled = useBoard(({ me, view }) => me !== null || view.stage === 'closed')
-  // Signing in leaves the page, so the link carries the title. It would not carry "Post anonymously".
+  // A sign-in on another page brings the title back. It would not bring "Post anonymously".
   const idea = useBoard(({ joinFor }) => (joinFor?.type === 'propose' && !joinFor.anonymous ? joinFor.title : ''))
+  const [isSigningIn, setSigningIn] = useState(() => readSignInProgress(boardId).isOpen === true)
+  const backToName = useCallback(() => setSigningIn(false), [])
 
   useEffect(() => {
     if (isSettled) close()
   }, [isSettled, close])
 
+  if (isSigningIn) return <SignInSheet idea={idea} leave={backToName} />
+
+  return <JoinStep idea={idea} onSignIn={() => setSigningIn(true)} />
+}
+
+function JoinStep({ idea, onSignIn }: { idea: string; onSignIn: () => void }): ReactNode {
+  const step = useRef<HTMLDivElement>(null)
+
+  // After the sign-in step, the element that had the focus is gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) step.current?.querySelector<HTMLElement>('input, a, button')?.focus()
+  }, [])
+
   return (
-    <>
-      <JoinForm idea={idea} scope="join-dialog" />
+    <div ref={step} className="contents">
+      <JoinForm idea={idea} scope="join-dialog" onSignIn={onSignIn} />
       <PrivacyNote />
-    </>
+    </div>
   )
 }

@@ -1,17 +1,24 @@
 'use client'
 
-import { type ReactNode, useEffect } from 'react'
+import { Ellipsis } from 'lucide'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { isModerator } from '#components/board/live/people.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { HaveSeatButton } from '#components/board/seat/have-seat-button.tsx'
+import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
+import { hasGivenOnlyName } from '#components/board/seat/who-you-are.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { idsWithEqualNames } from '#lib/board/view/duplicate-names'
 import type { PersonView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
+import { PersonActions } from './person-actions.tsx'
 
 /** The list of participants. Moderators can appoint moderators, remove people, and let them back in. */
 export function ParticipantList(): ReactNode {
@@ -21,13 +28,22 @@ export function ParticipantList(): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes
   useEffect(refreshPresence, [present])
 
+  // No one can be removed from a closed board.
+  const marksEqualNames = useBoard((state) => isModerator(state) && state.view.stage !== 'closed')
+  const marked = idsWithEqualNames(marksEqualNames ? people : [])
+
   return (
     <>
       {people.length === 0 ? <p className="text-muted">{t('Join the board to see who’s here.')}</p> : null}
-      <ChangeNameButton />
+      <OwnNameLine />
+      {marked.size > 0 ? (
+        <p className="text-fine text-muted">
+          {t('One person twice? Ask them to press “I have a seat”, or remove one of the two.')}
+        </p>
+      ) : null}
       <ul className="people">
         {people.map((person) => (
-          <PersonRow key={person.id} person={person} />
+          <PersonRow key={person.id} person={person} hasEqualName={marked.has(person.id)} />
         ))}
       </ul>
       <RemovedPeople />
@@ -36,117 +52,69 @@ export function ParticipantList(): ReactNode {
   )
 }
 
-function PersonRow({ person }: { person: PersonView }): ReactNode {
-  const { id, hidden, moderates } = person
+function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName: boolean }): ReactNode {
+  const { id, name, hidden, moderates, table } = person
   const mine = useBoard((state) => state.me?.id === id)
-  const moderator = useBoard((state) => state.me?.moderator === true)
+  const moderator = useBoard(isModerator)
+  const [isUnfolded, setUnfolded] = useState(false)
+
   return (
-    <li>
-      <PersonName person={person} marksGuests={moderator} />
-      <PersonStatus id={id} />
-      {person.table ? <span className="fact text-muted">{t('Table {table}', { table: person.table })}</span> : null}
-      {moderates ? <Badge>{t('Moderator')}</Badge> : null}
-      {hidden && (moderator || mine) ? (
-        <span className="fact text-muted">
-          {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
-        </span>
+    <li className="person-row">
+      <div className="person-facts">
+        <PersonName person={person} marksGuests={moderator} />
+        {hasEqualName ? <Badge tone="no">{t('Same name')}</Badge> : null}
+        <PersonStatus id={id} />
+        {table ? <span className="fact text-muted">{t('Table {table}', { table })}</span> : null}
+        {moderates ? <Badge>{t('Moderator')}</Badge> : null}
+        {hidden && (moderator || mine) ? (
+          <span className="fact text-muted">
+            {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
+          </span>
+        ) : null}
+      </div>
+      {moderator ? (
+        <button
+          type="button"
+          className="more"
+          aria-label={t('More for {title}', { title: person.guest ? t('{name} (guest)', { name }) : name })}
+          aria-expanded={isUnfolded}
+          onClick={() => setUnfolded(!isUnfolded)}
+        >
+          <Icon of={Ellipsis} size={20} />
+        </button>
       ) : null}
-      {moderator ? <HideNameButton person={person} /> : null}
-      <PersonActions person={person} mine={mine} />
+      {moderator && isUnfolded ? <PersonActions person={person} /> : null}
     </li>
   )
 }
 
-/** Opens the dialog where a guest corrects their name or lets someone else join from this browser. */
-function ChangeNameButton(): ReactNode {
+/** Lets a guest correct their name, or who they are. */
+function OwnNameLine(): ReactNode {
   const name = useBoard(({ me }) => ((me?.guest || me?.hasBoardName) && !me.removed ? me.name : null))
+  const hasOnlyName = useBoard(hasGivenOnlyName)
+  const isSignedIn = useBoard(({ viewer }) => viewer.member !== null)
+  const leave = useLeaveBoard('leave', { keepsCall: true })
   const openDialog = useDialog()
   if (name === null) return null
 
   return (
-    <div className="board-line">
-      <p>{tRich('You’re here as {name}.', { name: <bdi>{name}</bdi> })}</p>
-      <Button size="small" variant="secondary" onClick={() => openDialog({ kind: 'name' })}>
-        {t('Change name')}
-      </Button>
+    <div className="grid gap-2">
+      <p className="wrap-anywhere">{tRich('You’re here as {name}.', { name: <bdi>{name}</bdi> })}</p>
+      <div className="seat-buttons">
+        <Button size="small" variant="secondary" onClick={() => openDialog({ kind: 'name' })}>
+          {t('Change name')}
+        </Button>
+        {hasOnlyName && !isSignedIn ? (
+          <HaveSeatButton size="small" onClick={() => openDialog({ kind: 'sign-in' })} />
+        ) : null}
+        {hasOnlyName || isSignedIn ? null : (
+          <Button size="small" variant="quiet" onClick={() => void leave()}>
+            {t('I’m someone else')}
+          </Button>
+        )}
+      </div>
+      <RefusalMessage place="leave" />
     </div>
-  )
-}
-
-function HideNameButton({ person: { id, name, hidden } }: { person: PersonView }): ReactNode {
-  return (
-    <CommandButton
-      size="small"
-      variant="secondary"
-      place="people"
-      command={{ type: hidden ? 'restore' : 'hide', what: 'person', targetId: id }}
-      aria-label={hidden ? t('Restore name: {name}', { name }) : t('Hide name: {name}', { name })}
-    >
-      {hidden ? t('Restore name') : t('Hide name')}
-    </CommandButton>
-  )
-}
-
-type PersonActionsProps = { person: PersonView; mine: boolean }
-
-function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonActionsProps): ReactNode {
-  const may = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
-  const keepsContent = useBoard(({ view }) => view.settings.chathamHouse)
-  const openDialog = useDialog()
-  if (!may) return null
-  const command = { type: 'remove-participant', participantId: id } as const
-  const remove = () =>
-    openDialog({
-      kind: 'confirm',
-      title: t('Remove {name}?', { name: bidiIsolate(name) }),
-      text: removalText(keepsContent),
-      choices: [
-        { yes: t('Remove'), command },
-        ...(keepsContent
-          ? []
-          : [{ yes: t('Remove with topics and notes'), command: { ...command, words: true as const } }]),
-      ],
-    })
-  const stepDown = () =>
-    openDialog({
-      kind: 'confirm',
-      title: t('Step down as a moderator?'),
-      text: t('You can’t run this board anymore. Another moderator can add you back.'),
-      choices: [{ yes: t('Step down'), command: { type: 'end-moderator', participantId: id } }],
-    })
-  return (
-    <>
-      {moderates && mine ? (
-        <Button size="small" variant="secondary" aria-label={t('Step down as a moderator')} onClick={stepDown}>
-          {t('Step down')}
-        </Button>
-      ) : moderates ? (
-        <CommandButton
-          size="small"
-          variant="secondary"
-          place="people"
-          command={{ type: 'end-moderator', participantId: id }}
-          aria-label={t('Remove {name} as moderator', { name })}
-        >
-          {t('Remove as moderator')}
-        </CommandButton>
-      ) : guest || mine ? null : (
-        <CommandButton
-          size="small"
-          variant="secondary"
-          place="people"
-          command={{ type: 'make-moderator', participantId: id }}
-          aria-label={t('Make moderator: {name}', { name })}
-        >
-          {t('Make moderator')}
-        </CommandButton>
-      )}
-      {mine ? null : (
-        <Button size="small" variant="danger" aria-label={t('Remove {name} from the board', { name })} onClick={remove}>
-          {t('Remove')}
-        </Button>
-      )}
-    </>
   )
 }
 
@@ -180,14 +148,4 @@ function RemovedPeople(): ReactNode {
       </ul>
     </section>
   )
-}
-
-function removalText(keepsContent: boolean): string {
-  return keepsContent
-    ? t(
-        'They lose their votes but can still follow along. Under the Chatham House Rule, their topics and notes stay. You can let them back in.',
-      )
-    : t(
-        'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. Anonymous topics always stay. You can let them back in.',
-      )
 }

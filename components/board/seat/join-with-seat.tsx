@@ -5,8 +5,9 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { Button, ButtonLink } from '#components/ui/button.tsx'
+import { Button } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { useHydrated } from '#components/ui/use-hydrated.ts'
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardSeat } from '#lib/board/queries'
 import { t } from '#lib/translation/t'
@@ -14,7 +15,7 @@ import { useLeaveBoard } from './use-leave-board.ts'
 
 type Props = {
   seat: BoardSeat
-  signIn: string
+  signIn: () => void
   /** Where refusals are shown. A page and its dialog each have their own. */
   place: string
   /** Why the board admits no new guest, if so. */
@@ -27,6 +28,7 @@ export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): Re
   const leave = useLeaveBoard(place, { keepsCall: true })
   const isClosed = useBoard(({ view }) => view.stage === 'closed')
   const [busy, setBusy] = useState(false)
+  const hydrated = useHydrated()
   const needsSignIn = refused !== null || seat.state === 'needs-sign-in'
   const name = <bdi>{seat.name}</bdi>
 
@@ -47,7 +49,9 @@ export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): Re
       {needsSignIn ? <p>{whySignInText(refused)}</p> : null}
       <div className="seat-buttons">
         {needsSignIn ? (
-          <ButtonLink href={signIn}>{t('Sign in')}</ButtonLink>
+          <Button disabled={!hydrated} onClick={signIn}>
+            {t('Sign in')}
+          </Button>
         ) : (
           <SendButton busy={busy}>
             <span className="wrap-anywhere">{tRich('Join as {name}', { name })}</span>

@@ -4,7 +4,6 @@ import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'rea
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -16,7 +15,8 @@ const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
 type Props = {
   scope: string
-  signIn: string
+  /** The button “I have a seat”, unless the viewer is signed in. */
+  haveSeat: ReactNode
   /** The opening sentence, which says what will happen after joining. */
   lead: string
   asksName?: boolean
@@ -25,7 +25,7 @@ type Props = {
 
 export function NameAndAdmissionCodeForm({
   scope,
-  signIn,
+  haveSeat,
   lead,
   asksName = false,
   asksCode = false,
@@ -110,11 +110,7 @@ export function NameAndAdmissionCodeForm({
         />
       ) : null}
       <SendButton busy={busy}>{tIn('a board', 'Join')}</SendButton>
-      {isMember ? null : (
-        <ButtonLink href={signIn} plain variant="quiet">
-          {t('Sign in')}
-        </ButtonLink>
-      )}
+      {haveSeat}
     </form>
   )
 }

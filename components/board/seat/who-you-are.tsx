@@ -1,16 +1,20 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { hasNamesake } from '#lib/board/view/duplicate-names'
+import { idsWithEqualNames } from '#lib/board/view/duplicate-names'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { HaveSeatButton } from './have-seat-button.tsx'
 import { useLeaveBoard } from './use-leave-board.ts'
+import { useResumedSignIn } from './use-resumed-sign-in.ts'
 
 const place = 'seat'
 
@@ -18,40 +22,64 @@ const place = 'seat'
 export function WhoYouAre({ slug }: { slug: string }): ReactNode {
   const { seat, member, guestToMerge } = useBoard(({ viewer }) => viewer)
   const guestName = useBoard(({ me }) => (me?.guest ? me.name : null))
-  const isClosed = useBoard(({ view }) => view.stage === 'closed')
-  // In the list of people, a guest is someone without a seat. The public view has no such list.
-  const hasOnlyName = useBoard(({ me, index }) => index.people.get(me?.id ?? '')?.guest)
-  const signIn = <a href={paths.signIn(paths.board(slug))} className="text-link" />
+  const hasOnlyName = useBoard(hasGivenOnlyName)
+  const phase = useBoard(({ view }) => view.phase)
+  const [phaseAtPageTime] = useState(phase)
+  useResumedSignIn()
 
   if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} other="guest" />
   if (guestName === null) return null
   if (hasOnlyName && seat?.state === 'named') return <MergeOffer guest={guestName} name={seat.name} other="seat" />
-  if (hasOnlyName === false && seat) return <WhoseSeat name={seat.name} signIn={signIn} />
+
+  // The line is for whoever has just opened the page. It goes with the next phase, when the page changes anyway: after
+  // a delay, it would move the buttons under a finger. People always has it.
+  const hasJustArrived = phase === phaseAtPageTime
+  const hasSeat = hasOnlyName === false && seat
+  if (hasSeat)
+    return (
+      <>
+        {hasJustArrived && phase !== 'discussing' ? <WhoseSeat name={seat.name} /> : null}
+        <SignInToModerate slug={slug} />
+      </>
+    )
 
   // The guest may be the browser's last user: someone has opened their own link here, or the meeting is over.
-  const mayBeSomeoneElse = isClosed || (hasOnlyName && seat)
+  const mayBeSomeoneElse = phase === 'closed' || (hasOnlyName && seat)
   return (
     <>
-      {mayBeSomeoneElse ? <WhoseSeat name={guestName} signIn={signIn} /> : null}
-      {hasOnlyName ? <NamesakeHint signIn={signIn} /> : null}
+      {hasJustArrived && mayBeSomeoneElse ? <WhoseSeat name={guestName} /> : null}
+      {hasOnlyName ? <NamesakeHint /> : null}
     </>
   )
 }
 
-export function WhoseSeat({ name, signIn }: { name: string; signIn: ReactNode }): ReactNode {
+/** In the list of people, a guest is someone without a seat. Undefined in the public view, which has no such list. */
+export function hasGivenOnlyName({ me, index }: BoardState): boolean | undefined {
+  return index.people.get(me?.id ?? '')?.guest
+}
+
+export function WhoseSeat({ name }: { name: string }): ReactNode {
   const leave = useLeaveBoard(place, { keepsCall: true })
-  const couldModerate = useBoard(({ me, index }) => !me?.moderator && index.people.get(me?.id ?? '')?.moderates)
   return (
     <div className="board-line text-fine text-muted">
       <p className="wrap-anywhere">{tRich('You’re here as {name}.', { name: <bdi>{name}</bdi> })}</p>
       <Button size="small" variant="quiet" className="needs-script" onClick={() => void leave()}>
         {t('I’m someone else')}
       </Button>
-      {couldModerate ? (
-        <p>{tRich('You were made a moderator. <link>Sign in</link> to moderate.', { link: signIn })}</p>
-      ) : null}
       <RefusalMessage place={place} />
     </div>
+  )
+}
+
+function SignInToModerate({ slug }: { slug: string }): ReactNode {
+  const couldModerate = useBoard(({ me, index }) => !me?.moderator && index.people.get(me?.id ?? '')?.moderates)
+  if (!couldModerate) return null
+
+  const link = <a href={paths.signIn(paths.board(slug))} className="text-link" />
+  return (
+    <p className="text-fine text-muted">
+      {tRich('You were made a moderator. <link>Sign in</link> to moderate.', { link })}
+    </p>
   )
 }
 
@@ -84,25 +112,23 @@ function MergeOffer({ guest, name, other }: { guest: string; name: string; other
           </Button>
         </div>
       </div>
-      <WhoseSeat name={other === 'seat' ? guest : name} signIn={null} />
+      <WhoseSeat name={other === 'seat' ? guest : name} />
     </>
   )
 }
 
 /** People are never merged by name, so this only says how to do it. */
-function NamesakeHint({ signIn }: { signIn: ReactNode }): ReactNode {
-  const isShown = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && hasNamesake(me, view.people))
-  const hasOpenedLink = useBoard(({ viewer }) => Boolean(viewer.seat))
+function NamesakeHint(): ReactNode {
+  const openDialog = useDialog()
+  const isShown = useBoard(
+    ({ view, me }) => view.stage !== 'closed' && idsWithEqualNames(view.people).has(me?.id ?? ''),
+  )
   if (!isShown) return null
 
   return (
-    <p className="text-fine text-muted">
-      {hasOpenedLink
-        ? tRich('Someone here has the same name. If that’s you, <link>sign in</link> to count once.', { link: signIn })
-        : tRich(
-            'Someone here has the same name. If that’s you, open the link in your email or <link>sign in</link>, to count once.',
-            { link: signIn },
-          )}
-    </p>
+    <div className="board-line text-fine text-muted">
+      <p>{t('Your name is here twice. Both you?')}</p>
+      <HaveSeatButton size="small" onClick={() => openDialog({ kind: 'sign-in' })} />
+    </div>
   )
 }

@@ -24,14 +24,26 @@ export function disambiguateGuestName({ name, guest, hidden }: Named, people: re
   return members.has(normalizeName(name)) ? t('{name} (guest)', { name }) : name
 }
 
-// The normalized name of each person, cached because a page asks after every change.
+// Cached per person and per list, because a page asks after every change.
 const normalizedNames = new WeakMap<Named, string>()
+const equalNamesCache = new WeakMap<readonly Named[], ReadonlySet<string>>()
 
-/** Whether someone else among `people` shows this participant's name. */
-export function hasNamesake(me: { id: string; name: string }, people: readonly (Named & { id: string })[]): boolean {
-  const own = normalizeName(me.name)
-  return people.some((one) => {
-    if (!normalizedNames.has(one)) normalizedNames.set(one, normalizeName(one.name))
-    return one.id !== me.id && !one.hidden && normalizedNames.get(one) === own
-  })
+/** The ids of those among `people` whose name someone else shows too. Hidden names are not compared. */
+export function idsWithEqualNames(people: readonly (Named & { id: string })[]): ReadonlySet<string> {
+  const cached = equalNamesCache.get(people)
+  if (cached) return cached
+
+  const firstIdByName = new Map<string, string>()
+  const ids = new Set<string>()
+  for (const person of people.filter(({ hidden }) => !hidden)) {
+    const name = normalizedNames.get(person) ?? normalizeName(person.name)
+    normalizedNames.set(person, name)
+
+    const firstId = firstIdByName.get(name)
+    if (firstId) ids.add(firstId).add(person.id)
+    else firstIdByName.set(name, person.id)
+  }
+
+  equalNamesCache.set(people, ids)
+  return ids
 }

@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
+import { SignInCodeField } from '#components/people/sign-in-code-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -58,16 +59,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
         <form method="post" action={paths.api.signInCode()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="request" value={String(request)} />
-          <TextInput
-            name="code"
-            label={t('Code')}
-            hint={t('Six digits')}
-            inputMode="numeric"
-            autoComplete="one-time-code"
-            required
-            className="font-mono"
-            errors={draft?.failure.fields?.code}
-          />
+          <SignInCodeField errors={draft?.failure.fields?.code} />
           {draft && (draft.failure.code === 'name-needed' || 'name' in draft.values) ? (
             <TextInput
               name="name"

@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type FunctionComponent, isValidElement, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
 import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
-import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
+import { PersonActions } from '#components/board/dialogs/person-actions.tsx'
 import { ShareSheet } from '#components/board/dialogs/share.tsx'
 import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
@@ -141,8 +141,9 @@ it('shows progress on the pressed button only, not on others at the same place',
     ...underWay: UnderWay
   ) => inHands(who, board, part, props, underWay).busy()
   const three = act(withTopics(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
+  const bo = { id: 'bo', name: 'Bo', guest: false }
   const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
-  expect(busy('mo', three, [ParticipantList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
+  expect(busy('mo', three, [PersonActions, { person: bo }], make)).toEqual(['Make moderator: Bo'])
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: boardPlace }
   expect(busy('mo', talking, [RaisedHandsSheet, hands], call)).toEqual(['Call on Bo'])
   const next = { command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps' }, place: boardPlace }
@@ -179,7 +180,7 @@ it('starts voting at once and keeps the votes, but not during a topic', () => {
 
 it('asks before a moderator steps down', () => {
   const two = act(aBoard(), by('mo'), { type: 'make-moderator', participantId: 'mo' })
-  const people = inHands('mo', two, ParticipantList, {})
+  const people = inHands('mo', two, PersonActions, { person: { id: 'mo', name: 'Mo', guest: false, moderates: true } })
   people.click('Step down as a moderator', 1)
   expect(people.named('Step down as a moderator')).toBe(true)
   expect(people.sent()).toEqual([])

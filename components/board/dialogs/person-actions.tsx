@@ -1,0 +1,116 @@
+'use client'
+
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
+import { Button } from '#components/ui/button.tsx'
+import type { PersonView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
+
+type Props = { person: PersonView }
+
+/** What a moderator can do with one person. The ⋯ of that person's row unfolds it. */
+export function PersonActions({ person }: Props): ReactNode {
+  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const mine = useBoard(({ me }) => me?.id === person.id)
+  const actions = useRef<HTMLDivElement>(null)
+
+  useEffect(() => void actions.current?.scrollIntoView({ block: 'nearest' }), [])
+
+  return (
+    <div ref={actions} className="person-actions">
+      <HideNameButton person={person} />
+      {isOpen && mine && person.moderates ? <StepDownButton person={person} /> : null}
+      {isOpen && !mine ? (
+        <>
+          <ModeratorRoleButton person={person} />
+          <RemoveButton person={person} />
+        </>
+      ) : null}
+    </div>
+  )
+}
+
+function HideNameButton({ person: { id, name, hidden } }: Props): ReactNode {
+  return (
+    <CommandButton
+      size="small"
+      variant="secondary"
+      place="people"
+      command={{ type: hidden ? 'restore' : 'hide', what: 'person', targetId: id }}
+      aria-label={hidden ? t('Restore name: {name}', { name }) : t('Hide name: {name}', { name })}
+    >
+      {hidden ? t('Restore name') : t('Hide name')}
+    </CommandButton>
+  )
+}
+
+function StepDownButton({ person: { id } }: Props): ReactNode {
+  const openDialog = useDialog()
+  const stepDown = () =>
+    openDialog({
+      kind: 'confirm',
+      title: t('Step down as a moderator?'),
+      text: t('You can’t run this board anymore. Another moderator can add you back.'),
+      choices: [{ yes: t('Step down'), command: { type: 'end-moderator', participantId: id } }],
+    })
+
+  return (
+    <Button size="small" variant="secondary" aria-label={t('Step down as a moderator')} onClick={stepDown}>
+      {t('Step down')}
+    </Button>
+  )
+}
+
+function ModeratorRoleButton({ person: { id, name, guest, moderates } }: Props): ReactNode {
+  if (guest && !moderates) return null
+
+  return (
+    <CommandButton
+      size="small"
+      variant="secondary"
+      place="people"
+      command={{ type: moderates ? 'end-moderator' : 'make-moderator', participantId: id }}
+      aria-label={moderates ? t('Remove {name} as moderator', { name }) : t('Make moderator: {name}', { name })}
+    >
+      {moderates ? t('Remove as moderator') : t('Make moderator')}
+    </CommandButton>
+  )
+}
+
+function RemoveButton({ person: { id, name } }: Props): ReactNode {
+  const keepsContent = useBoard(({ view }) => view.settings.chathamHouse)
+  const openDialog = useDialog()
+
+  const command = { type: 'remove-participant', participantId: id } as const
+  const remove = () =>
+    openDialog({
+      kind: 'confirm',
+      title: t('Remove {name}?', { name: bidiIsolate(name) }),
+      text: removalText(keepsContent),
+      choices: [
+        { yes: t('Remove'), command },
+        ...(keepsContent
+          ? []
+          : [{ yes: t('Remove with topics and notes'), command: { ...command, words: true as const } }]),
+      ],
+    })
+
+  return (
+    <Button size="small" variant="danger" aria-label={t('Remove {name} from the board', { name })} onClick={remove}>
+      {t('Remove')}
+    </Button>
+  )
+}
+
+function removalText(keepsContent: boolean): string {
+  return keepsContent
+    ? t(
+        'They lose their votes but can still follow along. Under the Chatham House Rule, their topics and notes stay. You can let them back in.',
+      )
+    : t(
+        'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. Anonymous topics always stay. You can let them back in.',
+      )
+}

@@ -1,0 +1,26 @@
+import { awaitRequestOutcome, postJson } from '#components/board/live/board-http-requests.ts'
+import type { Outcome, Refusal } from '#components/board/live/command-outbox.ts'
+import type { Id } from '#lib/board/model/state'
+import { paths } from '#lib/paths'
+
+// The routes of the sign-in pages, so a board has the same code, limits and answers.
+
+type EmailOutcome = { ok: true; request: Id } | { ok: false; refusal: Refusal }
+
+/** @param to - where the email's link leads */
+export async function requestSignInEmail(email: string, to: string): Promise<EmailOutcome> {
+  let request = ''
+  // The connection can also drop while the body is read.
+  const answered = postJson(paths.api.signIn(), { email, to }).then(async (response) => {
+    if (response.ok) request = (await response.json()).request
+    return response
+  })
+
+  const outcome = await awaitRequestOutcome(answered)
+  return outcome.ok ? { ok: true, request } : outcome
+}
+
+/** `name` is needed only if the address has no account yet. */
+export function sendSignInCode(attempt: { request: Id; code: string; name?: string }): Promise<Outcome> {
+  return awaitRequestOutcome(postJson(paths.api.signInCode(), attempt))
+}
