@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
 import type { MailKind, MailPayloads } from './payload-and-template-types.ts'
-import { maxMailsPerHour } from './rules.ts'
+import { maxMailsPerHour } from './rules-hourly-limit.ts'
 
 /** The hourly limits per email address. Each is counted separately. */
 export type MailLimit =

@@ -2,9 +2,6 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { hasMailTrait } from './rules-kind-traits.ts'
 
-/** How many emails an address gets under each `MailLimit`. */
-export const maxMailsPerHour = 3
-
 export const noSuchMail = () =>
   fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
 

@@ -81,7 +81,8 @@ describe('“(guest)”', () => {
   })
 
   it('marks every guest once in the moderator’s list', () => {
-    for (const board of [withTopics(), twin]) expect(people(board, 'mo')).toMatch(/^Ana \(guest\) Hide/)
+    expect(people(withTopics(), 'mo')).toMatch(/^Ana \(guest\) Bo/)
+    expect(people(twin, 'mo')).toContain('Ana (guest) Same name Bo')
   })
 
   it.each([
