@@ -52,7 +52,7 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
             defaultChecked={draft?.values.subscribe === 'on'}
           />
           <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
-            <SubmitButton variant="secondary">{t('Email me the notes')}</SubmitButton>
+            <SubmitButton>{t('Email me the notes')}</SubmitButton>
             <TextLink href={paths.privacy()} className="text-fine">
               {t('Privacy')}
             </TextLink>

@@ -53,7 +53,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
       ) : null}
       <ClosingRound wasHeld={wasHeld} next={hasTakeaway ? notesOffer : null} />
       <div className="closed-side">
-        {hasTakeaway ? null : notesOffer}
+        {notesOffer && !hasTakeaway ? <div className="second-choice">{notesOffer}</div> : null}
         <TimeSpent />
         <div className="board-folds">
           <AllTopicsAndNotes />

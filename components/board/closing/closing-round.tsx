@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { useJustChanged } from '#components/board/bar/use-just-changed.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { mayWriteTakeaway } from '#components/board/live/closed-board.ts'
 import { isModerator } from '#components/board/live/people.ts'
@@ -32,6 +33,8 @@ export function ClosingRound({ wasHeld, next }: Props): ReactNode {
   const all = useBoard(({ view }) => view.closing) ?? []
   const ownId = useBoard(({ me }) => me?.takeaway?.id)
   const unrated = useBoard(({ me }) => me?.rating === null && !me.ratedElsewhere)
+  // The second tap of a double tap on Add takeaway would land on “Invite me to future events”.
+  const isNextNew = useJustChanged(String(Boolean(next)))
 
   const asks = mayWrite && !ownId
   const ownFirst = all.toSorted((a, b) => Number(b.id === ownId) - Number(a.id === ownId))
@@ -42,7 +45,7 @@ export function ClosingRound({ wasHeld, next }: Props): ReactNode {
           {titleOf({ asks, offersNotes: Boolean(next), hasTakeaways: all.length > 0 })}
         </h2>
         {asks ? <TakeawayForm /> : null}
-        {next ? <div className="closing-next">{next}</div> : null}
+        {next ? <div className={cx('closing-next', isNextNew && 'pointer-events-none')}>{next}</div> : null}
         {mayWrite && ownId && unrated ? (
           <p className="needs-script">
             {tRich('Thank you. One more thing: <link>rate the hour</link>.', { link: <a href="#rate-title" /> })}
