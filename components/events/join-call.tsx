@@ -7,6 +7,7 @@ import type { Joiner } from '#lib/events/meeting-links/api'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
+import { callOpensElsewhere } from './call-opens-elsewhere.ts'
 import { rememberCallLink, someoneElseSuffix } from './remembered-call-link.ts'
 
 // The Join controls in this file open the video call in a new tab, and the event's board in the current tab.
@@ -20,8 +21,16 @@ async function tryToPost(path: string, body: object): Promise<void> {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
+    // Without tabs, this page is leaving for the call.
+    keepalive: true,
     signal: AbortSignal.timeout(joinTimeoutMs),
   }).catch(() => undefined)
+}
+
+/** Goes to the board once `request` has ended, unless the call takes this window. */
+async function goToBoard(path: string, request?: Promise<void>): Promise<void> {
+  const [isFree] = await Promise.all([callOpensElsewhere(), request])
+  if (isFree) location.assign(path)
 }
 
 type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner }
@@ -35,15 +44,13 @@ export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName
     rememberCallLink(event.id, paths.join(token))
     // The guest may have changed their name since this page was loaded.
     const body = { id: newId(), name: boardName, keepName: true, joinToken: token }
-    await tryToPost(paths.api.boardParticipants(event.id), body)
-    location.assign(paths.seat(token))
+    await goToBoard(paths.seat(token), tryToPost(paths.api.boardParticipants(event.id), body))
   }
 
   async function openBoardAsSomeoneElse(): Promise<void> {
     rememberCallLink(event.id, paths.join(token) + someoneElseSuffix)
     // The new tab sends the same, but this one can't wait for it, and the seat must be forgotten before the board loads.
-    await tryToPost(paths.api.join(token), { someoneElse: true })
-    location.assign(paths.board(event.slug))
+    await goToBoard(paths.board(event.slug), tryToPost(paths.api.join(token), { someoneElse: true }))
   }
 
   const opensCall = { method: 'post', action: paths.api.join(token), target: '_blank', rel: 'noopener' }
@@ -87,7 +94,7 @@ export function JoinCallLink({ url, slug, label = t('Join online'), className = 
       target="_blank"
       rel="noopener nofollow"
       className={className}
-      onClick={() => setTimeout(() => location.assign(paths.board(slug)))}
+      onClick={() => void goToBoard(paths.board(slug))}
     >
       {label}
     </a>
