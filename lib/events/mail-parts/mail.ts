@@ -129,6 +129,11 @@ export async function readInviteeFooter(
   return source ? { ...footer, why: importedListFooter(source) } : footer
 }
 
+/** The directions and the QR code for the door, whose link leads straight to the same code on the RSVP's page. */
+export function directionsAndTicketBlocks(rsvp: RsvpForMail): Promise<MailBlock[]> {
+  return directionsAndQrCodeBlocks(rsvp, `${manageRsvpUrl(rsvp)}#ticket`)
+}
+
 /** The button that opens the board with the guest's seat, on any device. */
 export const topicsButton = (rsvp: RsvpForMail): MailBlock => ({
   link: { label: t('See the topics'), url: seatUrlOf(rsvp) },
@@ -204,7 +209,7 @@ export async function calendarInvitationMail(
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
       ...(plusOnes > 0 ? [{ text: partySeatsText(plusOnes) }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
-      ...(await directionsAndQrCodeBlocks(rsvp, link)),
+      ...(await directionsAndTicketBlocks(rsvp)),
       topicsButton(rsvp),
       {
         text: (await receivesCalendarRepliesOf(rsvp.person))
@@ -213,7 +218,7 @@ export async function calendarInvitationMail(
         links: [{ label: t('Change or cancel your RSVP'), url: link }],
       },
       { text: t('Not in your calendar yet?'), links: [{ label: t('Add to calendar'), url: `${link}#calendar` }] },
-      ...(await extraQuestions({ personId: rsvp.person.id, eventId: event.id }, link)),
+      ...(await extraQuestions({ personId: rsvp.person.id, eventId: event.id }, `${link}#still-interested`)),
     ],
     rsvpFooterReason(rsvp),
   )

@@ -1,23 +1,23 @@
 import { visitor } from '#lib/auth/actor'
 import { dayAfter, localDateOf } from '#lib/dates'
-import { communityUsesCheckIn } from '#lib/events/attendance/store'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import {
+  directionsAndTicketBlocks,
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
   loadRsvpForMail,
+  type RsvpForMail,
   rsvpFooterReason,
   type TopicTeaser,
   topicsButton,
   topicsLine,
 } from '#lib/events/mail-parts/mail'
-import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
+import { personalMeetingUrlOf, seatUrlOf } from '#lib/events/meeting-links/meeting-links'
 import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { isReminderDue } from '#lib/events/rules-reminders'
-import { directionsAndQrCodeBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { getSite } from '#lib/site/queries'
@@ -47,15 +47,9 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         [
           { text: t('We start within the hour. See you there.') },
           await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
-          ...(joinUrl
-            ? [
-                { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
-                { small: t('You can join 15 minutes before the start.') },
-              ]
-            : [{ link: { label: await rsvpPageLabel(), url: link } }]),
+          ...takePartBlocks(rsvp),
           ...roleNote,
-          ...(await directionsAndQrCodeBlocks(rsvp, link)),
-          topicsLine(rsvp),
+          ...(await directionsAndTicketBlocks(rsvp)),
           { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
         ],
         rsvpFooterReason(rsvp),
@@ -82,7 +76,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           ...topics.blocks,
           topicsLine(rsvp),
           ...roleNote,
-          ...(await directionsAndQrCodeBlocks(rsvp, link)),
+          ...(await directionsAndTicketBlocks(rsvp)),
         ],
         rsvpFooterReason(rsvp),
       )
@@ -97,7 +91,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         topicsButton(rsvp),
         ...topics.blocks,
         ...topics.lastTime,
-        ...(await directionsAndQrCodeBlocks(rsvp, link)),
+        ...(await directionsAndTicketBlocks(rsvp)),
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
       rsvpFooterReason(rsvp),
@@ -105,8 +99,17 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
   },
 })
 
-async function rsvpPageLabel(): Promise<string> {
-  return (await communityUsesCheckIn()) ? t('Show my ticket') : t('Open your RSVP')
+/** The last reminder's button: to the call, or in person to the board. With shared seats, a guest may come either way. */
+function takePartBlocks(rsvp: RsvpForMail): MailBlock[] {
+  const board = { label: t('Open the board'), url: seatUrlOf(rsvp) }
+  const joinUrl = personalMeetingUrlOf(rsvp)
+  if (!joinUrl) return [{ link: board }]
+
+  return [
+    { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
+    { small: t('You can join 15 minutes before the start.') },
+    rsvp.event.mode === 'hybrid' ? { text: t('Coming in person?'), links: [board] } : topicsLine(rsvp),
+  ]
 }
 
 /** Goes by the reader's calendar, since a reminder that is sent late may arrive on the day itself. */

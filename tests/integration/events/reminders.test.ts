@@ -221,23 +221,40 @@ it('asks “Still coming?” with times in both zones, and takes the answer from
 })
 
 it.each([
-  ['Show my ticket', true],
-  ['Open your RSVP', false],
-])('reminds an hour before with Join or “%s”, also guests who got their seat that day', async (label, usesCheckIn) => {
-  const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room', separateSeats: true })
-  const [ana, bo] = [await aSeat('Ana', event, 3 * hour), await aSeat('Bo', event)]
-  await aSeat('Cy', event, 0)
-  if (usesCheckIn)
-    await db().walkIn.create({ data: { id: crypto.randomUUID(), eventId: event.id, name: 'Di', cameAt: new Date() } })
-  await db().rsvp.update({ where: { id: ana.rsvpId }, data: { mode: 'online' } })
-  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
-  expect(await reminded()).toEqual(['event-reminder ana@example.org', 'event-reminder bo@example.org'])
+  ['with a QR code', true],
+  ['without a QR code', false],
+])(
+  'reminds an hour before with Join, or the board %s, also guests who got their seat that day',
+  async (_, usesCheckIn) => {
+    const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room', separateSeats: true })
+    const [ana, bo] = [await aSeat('Ana', event, 3 * hour), await aSeat('Bo', event)]
+    await aSeat('Cy', event, 0)
+    if (usesCheckIn)
+      await db().walkIn.create({ data: { id: crypto.randomUUID(), eventId: event.id, name: 'Di', cameAt: new Date() } })
+    await db().rsvp.update({ where: { id: ana.rsvpId }, data: { mode: 'online' } })
+    await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
+    expect(await reminded()).toEqual(['event-reminder ana@example.org', 'event-reminder bo@example.org'])
+    await deliver()
+    const [[online], [there]] = [await mailbox(ana.email), await mailbox(bo.email)]
+    expect(online?.subject).toBe('Starting soon: Coffee Chat')
+    expect(online?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
+    expect(online?.text).not.toContain('Coming in person?')
+    expect(there?.html).toMatch(/class="on-button" href="[^"]*\/seat\/[^>]*>Open the board</)
+    expect(there?.text).toMatch(/Cancel your RSVP:\n\S+\/rsvp\//)
+    expect(there?.text.includes('#ticket')).toBe(usesCheckIn)
+    expect(there?.text).not.toContain('/j/')
+  },
+)
+
+it('offers the board below Join an hour before, if a guest may come either way', async () => {
+  const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room' })
+  const ana = await aSeat('Ana', event)
+  await sendDueInvitationsAndReminders()
   await deliver()
-  const [[online], [there]] = [await mailbox(ana.email), await mailbox(bo.email)]
-  expect(online?.subject).toBe('Starting soon: Coffee Chat')
-  expect(online?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
-  expect(there?.html).toMatch(new RegExp(`class="on-button"[^>]*>${label}<`))
-  expect(there?.text).not.toContain('/j/')
+
+  const [mail] = await mailbox(ana.email)
+  expect(mail?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
+  expect(mail?.text).toMatch(/Coming in person\? Open the board:\n\S+\/seat\//)
 })
 
 it.each([
