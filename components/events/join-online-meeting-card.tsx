@@ -9,7 +9,7 @@ import type { JoinView } from '#lib/events/meeting-links/meeting-links'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { AutoRefresh } from './auto-refresh.tsx'
+import { AutoRefresh, CheckAgainLink } from './auto-refresh.tsx'
 import { StartsIn } from './countdown.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { JoinCallForm } from './join-call.tsx'
@@ -26,40 +26,44 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
         <Notice title={t('This event has no link to join.')}>
           <UserText text={details} />
         </Notice>
-        <AutoRefresh href={paths.join(token)} wait={0} />
+        <AutoRefresh href={paths.join(token)} />
       </Card>
     )
   if (barrier)
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages()[barrier]} />
-        <LinksWhenUnableToJoin token={token} link={link} now={now} />
+        <LinksWhenUnableToJoin token={token} link={link} />
       </Card>
     )
+
+  const isOver = new Date(overAt) <= now
   return (
     <Card as="section" className="grid gap-5">
       <FormErrors failure={failure} />
-      {now < new Date(overAt) ? (
+      {isOver ? (
+        <p>{t('This event is over. If people are still talking, you can join.')}</p>
+      ) : (
         <p className="heading text-lead">
           <StartsIn ms={Math.max(0, Date.parse(link.startsAt) - +now)} />
         </p>
-      ) : null}
-      <p>
-        {now < new Date(overAt)
-          ? t(
-              'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.',
-            )
-          : t('This event is over. If people are still talking, you can join.')}
-      </p>
-      {details ? <UserText text={details} /> : null}
+      )}
       <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} />
+      {details ? <UserText text={details} /> : null}
+      {isOver ? null : (
+        <p className="text-fine text-muted">
+          {t(
+            'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.',
+          )}
+        </p>
+      )}
       {/* These appear once scripts have loaded, and must not move Join away from the pointer. */}
       {children}
     </Card>
   )
 }
 
-function LinksWhenUnableToJoin({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
+function LinksWhenUnableToJoin({ token, link }: { token: string; link: JoinView }): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')
     return (
@@ -73,10 +77,11 @@ function LinksWhenUnableToJoin({ token, link, now }: { token: string; link: Join
           />
         </p>
         {hasAddress ? null : <p>{t('An organizer still has to add the meeting. This page will lead to it.')}</p>}
-        <AutoRefresh href={paths.join(token)} wait={Math.max(0, Date.parse(opensAt) - now.getTime())} />
+        {/* `RefreshAtStartAndEnd` refreshes the page when the meeting opens. */}
+        <CheckAgainLink href={paths.join(token)} />
       </>
     )
-  if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} wait={0} />
+  if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} />
   if (barrier === 'event-canceled') return <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
   if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>{t('Read the notes')}</ButtonLink>
   return (

@@ -1,0 +1,35 @@
+import { paths } from '#lib/paths'
+
+type Schedule = { intervalMs: number; maxTimes?: number }
+
+/**
+ * Calls `refresh` again and again, but only after the server has answered: a refresh without a connection would replace
+ * the page with the browser's error. Returns a function that stops it.
+ */
+export function refreshWhileOnline(refresh: () => void, { intervalMs, maxTimes = Infinity }: Schedule): () => void {
+  let timer = setTimeout(tryToRefresh, intervalMs)
+  let timesLeft = maxTimes
+
+  async function tryToRefresh(): Promise<void> {
+    if ((await serverAnswers()) && timesLeft > 0) {
+      timesLeft -= 1
+      refresh()
+    }
+    if (timesLeft > 0) timer = setTimeout(tryToRefresh, intervalMs)
+  }
+
+  return () => {
+    timesLeft = 0
+    clearTimeout(timer)
+  }
+}
+
+async function serverAnswers(): Promise<boolean> {
+  try {
+    const response = await fetch(paths.api.time(), { cache: 'no-store' })
+    // The sign-in page of a Wi-Fi network has the status 200 too.
+    return response.ok && 'now' in (await response.json())
+  } catch {
+    return false
+  }
+}
