@@ -29,19 +29,19 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
   const link = <TextLink href={paths.settings()} />
   if (chose === 'invitations')
     return (
-      <Notice tone="success" title={t('We’ll invite you to future events.')}>
+      <Notice tone="success" title={t('We’ll invite you to future events.')} first>
         {t('Each invitation has a link to unsubscribe.')}
       </Notice>
     )
   if (chose === 'series')
     return (
-      <Notice tone="success" title={t('We’ll save you a seat every time.')}>
+      <Notice tone="success" title={t('We’ll save you a seat every time.')} first>
         {tRich('You get an email before each event. Change that anytime in <link>Settings</link>.', { link })}
       </Notice>
     )
   if (chose === 'refused')
     return (
-      <Notice tone="warning" title={t('That button no longer works.')}>
+      <Notice tone="warning" title={t('That button no longer works.')} first>
         {tRich('You can choose future events in <link>Settings</link>.', { link })}
       </Notice>
     )

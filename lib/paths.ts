@@ -130,7 +130,7 @@ export const paths = {
   invitation: (token: string) => `/invitation/${encodePart(token)}`,
   join: (token: string) => `/j/${encodePart(token)}`,
   seat: (token: string) => `/seat/${encodePart(token)}`,
-  eventAnswered: (slug: string, said: 'yes' | 'no' | 'later') => `/events/${encodePart(slug)}?said=${said}`,
+  eventAnswered: (slug: string, said: 'yes' | 'no' | 'later') => `/events/${encodePart(slug)}?said=${said}#answer`,
   rsvpSent: (slug: string) => `/events/${encodePart(slug)}?sent=1`,
   rsvpSentToOther: (slug: string) => `/events/${encodePart(slug)}?sent=other`,
   linkSent: (slug: string) => `/events/${encodePart(slug)}?sent=link`,

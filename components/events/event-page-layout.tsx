@@ -9,8 +9,11 @@ const longTitleLength = 44
 
 type Props = {
   event: EventView
-  /** On a phone, puts the cover beside the title, which leaves room for a form. */
-  compact?: boolean
+  /**
+   * How much room the top leaves on a phone. `compact` puts the cover beside the title. `answer-first` also makes both
+   * smaller, and moves `people` below the children.
+   */
+  layout: 'roomy' | 'compact' | 'answer-first'
   kicker: ReactNode
   facts: ReactNode
   people: ReactNode
@@ -19,14 +22,17 @@ type Props = {
 }
 
 /** On wide screens, the cover, `people` and `aside` form a side column. Phones show the parts in the props' order. */
-export function EventPageLayout({ event, compact = false, kicker, facts, people, children, aside }: Props): ReactNode {
+export function EventPageLayout({ event, layout, kicker, facts, people, children, aside }: Props): ReactNode {
   const { cover, title, status } = event
   // The cover's box takes the uploaded picture's aspect ratio, within limits, so that common ratios fill it exactly.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
   // On phones, a square or tall cover goes beside the title. Above the title, it would be tiny, with gaps around it.
-  const beside = compact || (cover !== null && ratio < 1.3)
+  const beside = layout !== 'roomy' || (cover !== null && ratio < 1.3)
   return (
-    <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>
+    <div
+      className={cx('poster', beside && 'poster-compact', layout === 'answer-first' && 'poster-answer-first')}
+      style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}
+    >
       <CoverTint event={event} />
       <EventCover
         event={event}

@@ -62,7 +62,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
         </form>
         <p className="text-fine text-muted">{t('We don’t show who gave which rating.')}</p>
         {hasRating || hasComment ? (
-          <form method="post" action={paths.api.feedback(token)} className="grid gap-4">
+          <form id="comment" method="post" action={paths.api.feedback(token)} className="grid gap-4">
             <input type="hidden" name="action" value="comment" />
             <input type="hidden" name="ifBlank" value={isCommentHidden ? 'keep' : 'delete'} />
             <TextArea

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/pages/queries'
 import { answersToFormFields, checkRsvpAnswers } from '#lib/events/rules-rsvp-questions'
@@ -183,7 +184,9 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
         />
       ) : null}
       <ShowNameFields choice={link.nameChoice} draft={draft} />
-      <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
+      <StickyButtons>
+        <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
+      </StickyButtons>
     </RsvpActionForm>
   )
 }

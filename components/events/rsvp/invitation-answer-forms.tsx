@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { InvitationView } from '#lib/events/invitations/view'
 import type { Draft } from '#lib/http/form-drafts'
@@ -11,6 +12,8 @@ import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { DeclinedNotice } from './invited-rsvp-status.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
+
+const declineFormId = 'decline-invitation'
 
 type Props = { token: string; invitation: InvitationView; draft: Draft | null }
 
@@ -37,12 +40,19 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   const field = draftFieldOf(draft, 'rsvp')
 
   return (
-    <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
+    <form method="post" action={paths.api.invitation(token)} className="flex flex-col gap-4">
       <TimeZoneField />
       {name || forwarded ? null : <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />}
       <ExtraRsvpFields event={event} draft={draft} />
       <ShowNameFields choice={{ named, alwaysNamed: null }} draft={draft} />
-      <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
+      <StickyButtons>
+        <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
+        {forwarded ? null : (
+          <SubmitButton form={declineFormId} variant="quiet" wide>
+            {t('Can’t make it')}
+          </SubmitButton>
+        )}
+      </StickyButtons>
       <div className="flex flex-wrap justify-center gap-2 empty:hidden">
         <SeatAvailability event={event} />
       </div>
@@ -50,14 +60,12 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   )
 }
 
+/** Its button is in the form for a seat, so that both answers stay in sight together. */
 function DeclineForm({ token, invitation: { event } }: Props): ReactNode {
   return (
-    <form method="post" action={paths.api.declineInvitation(token)}>
+    <form id={declineFormId} method="post" action={paths.api.declineInvitation(token)} hidden>
       <input type="hidden" name="action" value="decline" />
       <input type="hidden" name="startsAt" value={event.startsAt} />
-      <SubmitButton variant="quiet" wide>
-        {t('Can’t make it')}
-      </SubmitButton>
     </form>
   )
 }

@@ -6,6 +6,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -64,7 +65,7 @@ export type RsvpLinkCardProps = {
 /** The page of an RSVP link: confirm, change, cancel or undo. Plain forms, which work without JavaScript. */
 export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
   return (
-    <Card as="section" tone="act" className="grid gap-4">
+    <Card as="section" tone="act" className="flex flex-col gap-4">
       <FormErrors failure={props.draft?.failure} />
       <CardBody {...props} />
     </Card>
@@ -137,6 +138,16 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
     </RsvpActionForm>
   )
 
+  // Emails link here to change or cancel. After a press on this page, the ticket and future events matter more.
+  const comesFromLink = done === null || done === 'unknown'
+  const cancel = comesFromLink ? <StickyButtons>{cancelForm}</StickyButtons> : cancelForm
+  const changeOrCancel = (
+    <>
+      <ChangeMyRsvp {...props} />
+      {asksStillComing || mayDeclineOffer ? null : cancel}
+    </>
+  )
+
   return (
     <>
       <JoinNow event={event} option={join} boardPath={link.boardPath} />
@@ -162,11 +173,11 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {...((asksStillComing || hasOffer) && { variant: 'secondary' })}
         />
       )}
+      {comesFromLink ? changeOrCancel : null}
       {ticket ? <CheckInQrCode {...ticket} /> : null}
       <ShareEventPrompt event={event} state={link.state} />
       {props.futureEvents}
-      <ChangeMyRsvp {...props} />
-      {asksStillComing || mayDeclineOffer ? null : cancelForm}
+      {comesFromLink ? null : changeOrCancel}
     </>
   )
 }
@@ -298,7 +309,11 @@ function CheckInQrCode({ address, folded }: Ticket): ReactNode {
     )
 
   return (
-    <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
+    <section
+      id="ticket"
+      aria-labelledby="door-code"
+      className="ticket-stub grid justify-items-center gap-2 text-center"
+    >
       <h2 id="door-code" className="font-semibold">
         {t('Show this at the door')}
       </h2>

@@ -12,7 +12,7 @@ type RsvpActionFormProps = { token: string; action: string; children: ReactNode 
 
 export function RsvpActionForm({ token, action, children }: RsvpActionFormProps): ReactNode {
   return (
-    <form method="post" action={paths.api.rsvp(token)} className="grid gap-5">
+    <form method="post" action={paths.api.rsvp(token)} className="flex flex-col gap-5">
       <input type="hidden" name="action" value={action} />
       {children}
     </form>

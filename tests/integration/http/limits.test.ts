@@ -96,9 +96,9 @@ it("shows the refusal on the event's page after too many clicks", async () => {
   const { id: eventId, slug } = await anEvent()
   await as(ana)
   const seat = formOf({ eventId, slug })
-  expect(await leadsTo(saveSeat(seat))).toBe(`/events/${slug}?said=yes`)
+  expect(await leadsTo(saveSeat(seat))).toBe(`/events/${slug}?said=yes#answer`)
   await spend('act')
-  expect(await leadsTo(cancelSeat(seat))).toBe(`/events/${slug}?said=later`)
+  expect(await leadsTo(cancelSeat(seat))).toBe(`/events/${slug}?said=later#answer`)
   expect(await db().rsvp.findFirstOrThrow()).toMatchObject({ personId: ana.id, status: 'going' })
 })
 

@@ -44,7 +44,7 @@ export default async function InvitationPage({
   const actor = await currentActor()
   const found = await getInvitation(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
-  const { event, email, state, givesSeat } = found.value
+  const { event, email, state, declined, givesSeat } = found.value
   const past = isPast(event, new Date())
   const over = past || event.status === 'cancelled'
   // A guest with a seat gets a link to the board instead of the list of topics.
@@ -64,16 +64,20 @@ export default async function InvitationPage({
   const option = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
   const join = option && needsOwnLink ? { kind: 'email-link' as const, email } : option
   const rules = privacySummaryRowsOf(privacy)
+  // After an answer, the place moves below the card, which leaves room for what came of it.
+  const hasAnswered = Boolean(state || declined)
+  const location = <LocationRow event={event} map={!over} />
+
   return (
     <Page tight>
       <EventPageLayout
         event={event}
-        compact
+        layout="answer-first"
         kicker={<p className="eyebrow">{t('You’re invited')}</p>}
         facts={
           <>
             <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-            <LocationRow event={event} map={!over} />
+            {hasAnswered ? null : location}
           </>
         }
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
@@ -101,6 +105,7 @@ export default async function InvitationPage({
             }
           />
         </div>
+        {hasAnswered ? location : null}
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
         <WithList rows={event.with} />
         {event.summary ? (

@@ -5,9 +5,11 @@ import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { JoinOnlineMeetingCard } from '#components/events/join-online-meeting-card.tsx'
 import { RefreshAtStartAndEnd } from '#components/events/refresh-at-start-and-end.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
+import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { getMeetingLinkPageData } from '#lib/events/meeting-links/meeting-links'
+import { getEvent } from '#lib/events/pages/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
@@ -19,23 +21,26 @@ export const generateMetadata = (): Metadata => ({ title: t('Join online') })
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getMeetingLinkPageData(await currentActor(), token)
-  if (!link)
+  const actor = await currentActor()
+  const link = await getMeetingLinkPageData(actor, token)
+  const event = link && (await getEvent(actor, link.slug))
+  if (!link || !event)
     return brokenLinkPage({ lead: t('Part of it may be missing. Open it from our last email about the event.') })
   const draft = await currentFormDraft('join-link', (await searchParams).draft)
-  const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
+  const { startsAt, endsAt, timeZone, readerZone, barrier } = link
   return (
     <Page width="narrow">
       {barrier === 'event-canceled' ? null : (
         <RefreshAtStartAndEnd event={{ ...link, status: 'published', hasTime: true }} />
       )}
-      <PageHeader kicker={t('Join online')} title={title} />
-      <DateTimeRow
-        event={{ startsAt, endsAt, timeZone, hasTime: true }}
-        past={barrier === 'over'}
-        readerZone={readerZone}
-      />
-      <div className="mt-8 grid gap-5">
+      <RsvpHeader kicker={t('Join online')} event={event}>
+        <DateTimeRow
+          event={{ startsAt, endsAt, timeZone, hasTime: true }}
+          past={barrier === 'over'}
+          readerZone={readerZone}
+        />
+      </RsvpHeader>
+      <div className="grid gap-5">
         <JoinOnlineMeetingCard token={token} link={link} now={new Date()} failure={draft?.failure}>
           <AlertsOffer />
         </JoinOnlineMeetingCard>

@@ -6,6 +6,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -57,12 +58,14 @@ export default async function NotesRequestPage({
             </ButtonLink>
           </>
         ) : (
-          <form method="post" action={paths.api.notesRequest(token)} className="grid gap-5">
+          <form method="post" action={paths.api.notesRequest(token)} className="flex flex-col gap-5">
             <p>
               {promise} {subscribe ? `${t('We keep a record of when and from where you confirmed.')} ` : null}
               <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
-            <SubmitButton wide>{t('Confirm')}</SubmitButton>
+            <StickyButtons>
+              <SubmitButton wide>{t('Confirm')}</SubmitButton>
+            </StickyButtons>
           </form>
         )}
       </Card>

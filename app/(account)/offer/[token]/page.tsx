@@ -6,6 +6,7 @@ import { OfferDetails } from '#components/people/offers/offer-details.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
@@ -33,7 +34,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
   return (
     <Page width="narrow">
       <PageHeader kicker={t('Your offer')} title={offerFormFor(kind, answers).title} />
-      <Card tone="act" as="section" className="grid gap-6">
+      <Card tone="act" as="section" className="flex flex-col gap-6">
         <FormErrors failure={draft?.failure} />
         {done ? (
           <Notice tone="success" title={t('Thank you. The organizers have it.')}>
@@ -49,9 +50,11 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
         )}
         <OfferDetails kind={kind} answers={answers} />
         {done ? null : (
-          <form method="post" action={paths.api.offer(token)}>
-            <SubmitButton wide>{t('Confirm and send')}</SubmitButton>
-          </form>
+          <StickyButtons>
+            <form method="post" action={paths.api.offer(token)}>
+              <SubmitButton wide>{t('Confirm and send')}</SubmitButton>
+            </form>
+          </StickyButtons>
         )}
       </Card>
     </Page>

@@ -7,6 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -63,7 +64,7 @@ export default async function ConfirmPage({
             </p>
           </>
         ) : (
-          <form method="post" action={paths.api.subscription(token)} className="grid gap-5">
+          <form method="post" action={paths.api.subscription(token)} className="flex flex-col gap-5">
             <input type="hidden" name="action" value="confirm" />
             <p>
               {tRich(
@@ -72,7 +73,9 @@ export default async function ConfirmPage({
               )}{' '}
               <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
-            <SubmitButton wide>{t('Confirm')}</SubmitButton>
+            <StickyButtons>
+              <SubmitButton wide>{t('Confirm')}</SubmitButton>
+            </StickyButtons>
           </form>
         )}
       </Card>

@@ -5,6 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { getUndoSeriesPageData } from '#lib/events/rsvp/undo-series-booking'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
@@ -42,7 +43,7 @@ export default async function UndoSeriesPage({
     <Page width="narrow">
       <PageHeader kicker={name} title={t('Undo your seat at every event?')} lead={t('Your earlier RSVPs stay.')} />
       <Card tone="act">
-        <form method="post" action={paths.api.undoSeries(token)} className="grid gap-5">
+        <form method="post" action={paths.api.undoSeries(token)} className="flex flex-col gap-5">
           <FormErrors failure={draft?.failure} />
           {dates.length > 0 ? (
             <div className="grid gap-2">
@@ -54,7 +55,9 @@ export default async function UndoSeriesPage({
               </ul>
             </div>
           ) : null}
-          <SubmitButton wide>{t('Undo')}</SubmitButton>
+          <StickyButtons>
+            <SubmitButton wide>{t('Undo')}</SubmitButton>
+          </StickyButtons>
         </form>
       </Card>
     </Page>

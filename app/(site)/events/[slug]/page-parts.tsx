@@ -161,8 +161,14 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
 
   return (
     <div
+      // A member's press leads here, unless it gave them Join, which must then stay in sight at the top.
+      id={page.join && query.said === 'yes' ? undefined : 'answer'}
       inert={page.preview !== null}
-      className={cx('grid gap-3', viewer.cardComesLast && 'poster-last', viewer.cardIsSecondChoice && 'second-choice')}
+      className={cx(
+        'grid scroll-mt-24 gap-3 lg:scroll-mt-96',
+        viewer.cardComesLast && 'poster-last',
+        viewer.cardIsSecondChoice && 'second-choice',
+      )}
     >
       <RsvpCard {...viewer.card} />
       {actor.kind === 'member' && viewer.offersFutureEvents ? (

@@ -67,7 +67,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       )}
       <EventPageLayout
         event={event}
-        compact={join !== null}
+        layout={join ? 'compact' : 'roomy'}
         kicker={viewer.live ? <Badge tone="now">{t('Live now')}</Badge> : null}
         facts={<WhenAndWhere page={page} />}
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}

@@ -6,6 +6,7 @@ import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warnin
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
+import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
@@ -40,7 +41,7 @@ export default async function SignInLinkPage({
       <PageHeader title={t('Sign in')} lead={signInLead(link)} />
       <CookiesBlockedWarning />
       <Card tone="act">
-        <form method="post" action={paths.api.signInLink()} className="grid gap-5">
+        <form method="post" action={paths.api.signInLink()} className="flex flex-col gap-5">
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="token" value={token} />
           {link.name === null ? (
@@ -54,7 +55,9 @@ export default async function SignInLinkPage({
               errors={draft?.failure.fields?.name}
             />
           ) : null}
-          <SubmitButton wide>{t('Sign in on this device')}</SubmitButton>
+          <StickyButtons>
+            <SubmitButton wide>{t('Sign in on this device')}</SubmitButton>
+          </StickyButtons>
           {actor.kind === 'member' ? (
             <p className="text-fine text-muted">
               {tRich('You’re signed in as {name} right now. This switches accounts.', {
