@@ -62,7 +62,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
           : [
               {
                 text: t('Want to hear about future events?'),
-                links: [{ label: t('Email me about new events'), url: feedback }],
+                links: [{ label: t('Email me about new events'), url: `${feedback}#next` }],
               },
             ]),
       ],
