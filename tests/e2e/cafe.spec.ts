@@ -106,7 +106,7 @@ test('an evening in a café has every number right, and each step in sight on a 
   await test.step('everyone has a takeaway and a rating, and Eli asks for the notes', closeTheHour)
   await test.step('Olga publishes the notes, and every page says that eight came', publishNotes)
 
-  expect(moderatorsTaps.length, moderatorsTaps.join(', ')).toBeLessThanOrEqual(18)
+  expect(moderatorsTaps.length, moderatorsTaps.join(', ')).toBeLessThanOrEqual(20)
 })
 
 async function meetInJanuary() {

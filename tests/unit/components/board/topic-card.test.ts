@@ -130,9 +130,9 @@ it('shows how long a discussed topic took and how often it was extended', () => 
   const done = act(twice, by('mo'), finish, eighth + seconds(66))
   expect(words('ana', done)).toContain('Your topic · 9 min · extended twice')
   for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('Ana’s topic · 9 min · extended twice')
-  expect(words(null, done)).toMatch(/ 9:06 · extended twice$/)
+  expect(words(null, done)).toMatch(/ 9 min · extended twice$/)
   const thrice = act(twice, by('mo'), more, noon + minutes(11))
-  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana’s topic · 12:00 · extended 3 times$/)
+  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana’s topic · 12 min · extended 3 times$/)
 })
 
 it.each(offeredLanguages)('never labels the vote button like Withdraw in %s', (language) => {
