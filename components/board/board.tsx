@@ -18,6 +18,7 @@ import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-sta
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { useScrollToTop } from '#components/board/parts/use-scroll-to-top.ts'
+import { useResumedSignIn } from '#components/board/seat/use-resumed-sign-in.ts'
 import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
 import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
@@ -135,6 +136,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
 /** A component of its own, so that what these hooks watch doesn't render the whole board again. */
 function BoardEffects({ idea }: { idea: string }): ReactNode {
   useScrollToTop(useBoard(layoutOf))
+  useResumedSignIn()
   useShortcuts()
   useLinkTarget(idea)
   useConnectionAnnouncements()

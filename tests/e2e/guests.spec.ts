@@ -82,7 +82,12 @@ test('no button moves at the door, and a double tap checks in once', async ({ pa
   const place = await lastButton.boundingBox()
 
   await page.route('**/check-in', (route) => route.fulfill({ contentType: 'text/html', body: 'Sign in to the Wi-Fi' }))
-  await page.getByRole('button', { name: 'Check in Bo' }).dblclick()
+  // Two presses at once, of which the browser doesn't count the second as part of a double click.
+  await page.getByRole('button', { name: 'Check in Bo' }).evaluate(async (button: HTMLElement) => {
+    button.click()
+    await Promise.resolve()
+    button.click()
+  })
   await expect(page.getByText('1 check-in isn’t saved yet.')).toBeVisible()
   expect(await lastButton.boundingBox()).toEqual(place)
 

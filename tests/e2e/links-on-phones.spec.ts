@@ -126,6 +126,8 @@ function isInSight(element: Locator): Promise<boolean> {
 
 const expectInSight = (element: Locator) => expect.poll(() => isInSight(element)).toBe(true)
 
+const anchorAndItsButton = (hash: string) => [hash, `:is(${hash}, [aria-labelledby="${hash.slice(1)}"]) .button`]
+
 /** Opens each link in a browser without cookies, and describes what is out of sight. */
 async function findHiddenButtons(page: Page, some: typeof links): Promise<string[]> {
   const findings: string[] = []
@@ -135,7 +137,7 @@ async function findHiddenButtons(page: Page, some: typeof links): Promise<string
     await page.goto('about:blank')
     expect((await page.goto(url.href))?.status(), kind).toBe(200)
 
-    const selectors = url.hash ? [url.hash] : (buttonsOfPages[pageKindOf(url)] ?? [])
+    const selectors = url.hash ? anchorAndItsButton(url.hash) : (buttonsOfPages[pageKindOf(url)] ?? [])
     const elements = selectors.map((selector) => page.locator(selector).filter({ visible: true }).first())
     for (const [at, element] of elements.entries()) {
       // Only the first one is there in every state of a page.
@@ -161,6 +163,9 @@ test('Join is in the first screen once the call is open', async ({ page }) => {
   const ofReminders = links.filter(({ kind, url }) => kind === 'event-reminder' && pageKindOf(url) !== 'seat')
 
   expect(await findHiddenButtons(page, ofReminders)).toEqual([])
+
+  await page.goto(linkOf('event-reminder', 'j'))
+  await expectInSight(page.locator('form[action*="/api/join/"] .button-primary'))
 })
 
 test('an invitation shows the answer to each press', async ({ page }) => {

@@ -36,7 +36,7 @@ export function plain(text: string): string {
   const isPage = text.startsWith('<!DOCTYPE html>')
   const said = isPage ? `${wordsOf(text)}\n${dataOf(text)}` : text
   const untimed = said
-    .replaceAll(/"(now|present|inRoom|joinCode|spentMs|dueInMs)":(?:\d+|"[^"]*")/g, '"$1":0')
+    .replaceAll(/"(now|present|joinCode|spentMs|dueInMs)":(?:\d+|"[^"]*")/g, '"$1":0')
     .split('\n\n')
     .filter((frame) => !/^event: (?:beat|pulse|presence)$/m.test(frame))
     .join('\n\n')

@@ -45,22 +45,22 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   const isSeated = useBoard(({ table }) => table !== null)
   const tables = useTableComponents()
   const openDialog = useDialog()
-  // At a table, people speak up without a button.
-  const isAtTable = useBoardEvent().mode === 'in-person'
+  // In person, people speak up without a button.
+  const isInPerson = useBoardEvent().mode === 'in-person'
   if (!joined) return null
 
   const mustChoose = tables && !isSeated
   const mayRunTable = tables && isSeated && !hasTopic
-  const leadsWithNotes = isAtTable && !mustChoose && !mayRunTable
+  const leadsWithNotes = isInPerson && !mustChoose && !mayRunTable
   return (
     <>
       {hasNotes ? (
-        <Button variant={leadsWithNotes ? 'primary' : 'secondary'} className="note-button" onClick={addNote}>
+        <Button variant={leadsWithNotes ? 'primary' : 'secondary'} className="note-button" onClick={sendOrBeginNote}>
           <Icon of={Pencil} size={18} />
           <span className="button-word">{t('Add a note')}</span>
         </Button>
       ) : null}
-      <RaiseHandButton variant={isAtTable ? 'secondary' : 'primary'} />
+      <RaiseHandButton variant={isInPerson ? 'secondary' : 'primary'} />
       {mustChoose ? (
         <Button className="run-table" onClick={() => openDialog({ kind: 'choose-table' })}>
           {t('Choose your table')}
@@ -72,8 +72,8 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   )
 }
 
-/** Sends the note that is being typed, or else leads to the field. */
-function addNote(): void {
+/** Whoever presses “Add a note” while typing one means that one. */
+function sendOrBeginNote(): void {
   const form = noteBeingTyped()?.form
   if (form) form.requestSubmit()
   else focusNoteField()

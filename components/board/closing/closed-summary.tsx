@@ -51,7 +51,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
         </p>
       ) : null}
-      <ClosingRound wasHeld={wasHeld} next={hasTakeaway ? notesOffer : null} />
+      <ClosingRound wasHeld={wasHeld} notesOffer={hasTakeaway ? notesOffer : null} />
       <div className="closed-side">
         {notesOffer && !hasTakeaway ? <div className="second-choice">{notesOffer}</div> : null}
         <TimeSpent />

@@ -24,17 +24,17 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
-/** `next` takes the field's place once the viewer's takeaway is sent. */
-type Props = { wasHeld: boolean; next?: ReactNode }
+/** `notesOffer` takes the field's place once the viewer's takeaway is sent. */
+type Props = { wasHeld: boolean; notesOffer?: ReactNode }
 
 /** The closing round on the café table: asks each participant for one takeaway, and shows them all. */
-export function ClosingRound({ wasHeld, next }: Props): ReactNode {
+export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
   const mayWrite = useMayWriteTakeaway() && wasHeld
   const all = useBoard(({ view }) => view.closing) ?? []
   const ownId = useBoard(({ me }) => me?.takeaway?.id)
   const unrated = useBoard(({ me }) => me?.rating === null && !me.ratedElsewhere)
   // The second tap of a double tap on Add takeaway would land on “Invite me to future events”.
-  const isNextNew = useJustChanged(String(Boolean(next)))
+  const isOfferNew = useJustChanged(String(Boolean(notesOffer)))
 
   const asks = mayWrite && !ownId
   const ownFirst = all.toSorted((a, b) => Number(b.id === ownId) - Number(a.id === ownId))
@@ -42,10 +42,10 @@ export function ClosingRound({ wasHeld, next }: Props): ReactNode {
     <section aria-label={t('Closing round')} data-home="closing-title" className="stage">
       <div className="stage-table closing-table">
         <h2 id="closing-title" tabIndex={-1} className="stage-title heading-tight">
-          {titleOf({ asks, offersNotes: Boolean(next), hasTakeaways: all.length > 0 })}
+          {titleOf({ asks, offersNotes: Boolean(notesOffer), hasTakeaways: all.length > 0 })}
         </h2>
         {asks ? <TakeawayForm /> : null}
-        {next ? <div className={cx('closing-next', isNextNew && 'pointer-events-none')}>{next}</div> : null}
+        {notesOffer ? <div className={cx('notes-offer', isOfferNew && 'pointer-events-none')}>{notesOffer}</div> : null}
         {mayWrite && ownId && unrated ? (
           <p className="needs-script">
             {tRich('Thank you. One more thing: <link>rate the hour</link>.', { link: <a href="#rate-title" /> })}

@@ -29,6 +29,7 @@ export function createBoardAutoJoiner(
   let joinsLeft = 3
   let joining = false
   let askedForList = false
+  let askedToTakePart = false
 
   const isSessionEnded = ({ code }: Refusal): boolean =>
     store.get().viewer.member !== null && sessionEndedCodes.has(code)
@@ -53,6 +54,19 @@ export function createBoardAutoJoiner(
   }
 
   /**
+   * Counts a member who was only watching as taking part. Otherwise Check-in would show them as here at the very moment
+   * that their anonymous topic appears.
+   */
+  async function takePart(): Promise<void> {
+    const { me, underway } = store.get()
+    if (askedToTakePart || !underway || !me || me.removed || me.tookPart) return
+
+    askedToTakePart = true
+    const outcome = await server.join({ id: newId(), name: me.name, keepName: true, member: true })
+    if (!outcome.ok && outcome.refusal.code === 'unreachable') askedToTakePart = false
+  }
+
+  /**
    * Joins a signed-in member to the board automatically, which does not count as taking part. Moderators join at any
    * time, and others when they have the board open during the event. Outside the event, a member joins on starting to
    * type (`writing`). If they joined only on posting, their name would appear together with their anonymous topic.
@@ -62,7 +76,7 @@ export function createBoardAutoJoiner(
     const name = viewer.member?.name
     // `me` is null if the board does not admit this member.
     if (!name || joinsLeft === 0 || !me) return
-    if (joined) return addToPeopleList()
+    if (joined) return writing ? takePart() : addToPeopleList()
     if (joining) return
     const waits = view.stage === 'before' && !viewer.moderator && !isMeetingUnderway(view, meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return

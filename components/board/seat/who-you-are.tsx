@@ -14,7 +14,6 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { HaveSeatButton } from './have-seat-button.tsx'
 import { useLeaveBoard } from './use-leave-board.ts'
-import { useResumedSignIn } from './use-resumed-sign-in.ts'
 
 const place = 'seat'
 
@@ -25,7 +24,6 @@ export function WhoYouAre({ slug }: { slug: string }): ReactNode {
   const hasOnlyName = useBoard(hasGivenOnlyName)
   const phase = useBoard(({ view }) => view.phase)
   const [phaseAtPageTime] = useState(phase)
-  useResumedSignIn()
 
   if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} other="guest" />
   if (guestName === null) return null

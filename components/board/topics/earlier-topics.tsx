@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useId, useState } from 'react'
+import { type ReactNode, useEffect, useId, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { mayPropose } from '#components/board/live/people.ts'
@@ -26,14 +26,16 @@ const ownFirst = (a: EarlierTopic, b: EarlierTopic) => Number(b.mine ?? false) -
  * `inSight` are those that the event's page shows, and beside them the viewer's own.
  */
 export function useLeftOverTopics(): { all: EarlierTopic[]; inSight: EarlierTopic[] } {
+  const { store } = useBoardLive()
   const { waiting } = useEarlierTopics()
   const proposes = useBoard(mayPropose)
   const here = useBoard(
     ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
     haveSameItems,
   )
-  const count = useBoard(({ view }) =>
-    countLeftOversInSight(view.topics.filter(({ hidden, secret }) => !hidden && !secret).length),
+  // Decided once, so that new topics don't take the list from under a finger.
+  const [count] = useState(() =>
+    countLeftOversInSight(store.get().view.topics.filter(({ hidden, secret }) => !hidden && !secret).length),
   )
 
   const left = proposes ? waiting.filter((topic) => !here.includes(earlierTopicKey(topic))) : []
@@ -47,6 +49,14 @@ export function EarlierTopics(): ReactNode {
   const { all, inSight } = useLeftOverTopics()
   const headId = useId()
   const [showsAll, showAll] = useState(false)
+  const [isOpen, setOpen] = useState(inSight.length > 0)
+
+  // If the viewer joined only on adding their anonymous topic, the timing would reveal them as its author.
+  const offersOwnAnonymous = isOpen && all.some(({ mine, anonymous }) => mine && anonymous)
+  useEffect(() => {
+    if (offersOwnAnonymous) joinEarly()
+  }, [offersOwnAnonymous, joinEarly])
+
   if (all.length === 0) return <RefusalMessage place="earlier" />
 
   const first = inSight.length > 0 ? inSight : all.slice(0, foldedCount)
@@ -58,11 +68,7 @@ export function EarlierTopics(): ReactNode {
         className="fold earlier"
         open={inSight.length > 0}
         data-home={headId}
-        onToggle={(event) => {
-          // Join as soon as the list opens. If the viewer joined only on adding their anonymous topic, the timing would
-          // reveal them as its author.
-          if (event.currentTarget.open && all.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
-        }}
+        onToggle={(event) => setOpen(event.currentTarget.open)}
       >
         <summary id={headId}>
           {t('From earlier events')} · {all.length}

@@ -59,7 +59,8 @@ export function CheckInList({ eventId, list, past, opens, isOrganizer }: CheckIn
       {shown.length > 0 && found.length === 0 ? (
         <p className="text-muted">{t('No guest found. Try a part of the name.')}</p>
       ) : null}
-      <ul className="grid gap-2">
+      {/* The padding lets the last rows scroll out from behind `SavingProblems`. */}
+      <ul className="grid gap-2 pb-32">
         {found.slice(0, maxShownGuests).map((guest) => (
           <CheckInListRow
             key={guest.personId}

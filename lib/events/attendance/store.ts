@@ -70,7 +70,7 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
 
 /**
  * SQL: the attendance of event `e` so far, as the largest of three counts: known people, the guest list and the board.
- * It can be too low, but counts no one twice, except a guest with two browsers.
+ * It can be too low, but counts no one twice, except a guest with two browsers, or on the board and on paper.
  */
 const attendanceSoFar = Prisma.sql`CASE WHEN ${isAttendanceKnown}
   THEN greatest(${knownAttendeeCount}, ${guestListAttendance}, ${boardAttendance})::int END`

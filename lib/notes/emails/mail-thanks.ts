@@ -73,7 +73,8 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
 
 /** Asks for a rating. A guest who gave one still gets the link, since only its page takes comments. */
 function feedbackBlock(url: string, { uncounted, rated }: { uncounted: boolean; rated: boolean }): MailBlock {
-  if (rated) return { text: t('Thanks for your rating.'), links: [{ label: t('Add a comment'), url }] }
+  if (rated)
+    return { text: t('Thanks for your rating.'), links: [{ label: t('Add a comment'), url: `${url}#comment` }] }
 
   const text = uncounted
     ? t('Were you there? Then tell us whether the hour was worth your time.')

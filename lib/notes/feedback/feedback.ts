@@ -10,6 +10,7 @@ import { type FeedbackLinkAction, feedbackTokenScope } from '#lib/events/feedbac
 import {
   findGuestForFeedback,
   findNextPublishedEvent,
+  hasRated,
   listFeedbackComments,
   saveFeedbackComment,
   saveRating,
@@ -59,7 +60,7 @@ export async function getFeedbackPageData(actor: Actor, text: string): Promise<F
     title: event.title,
     slug: event.slug,
     email: person.email,
-    hasRating: rating !== null,
+    hasRating: await hasRated(db(), rsvp.id),
     hasComment: rsvp.comment !== null,
     rating: isAuthor ? rating : null,
     comment: isAuthor ? rsvp.comment : null,

@@ -130,6 +130,10 @@ it('asks for a rating only of those who gave none on the board', async () => {
   expect(await requestsTo('ana')).toEqual(['Add a comment'])
   expect(await requestsTo('bo')).toEqual(['Add a comment'])
   expect(await requestsTo('cy')).toEqual(['Rate the event'])
+
+  // Its page shows the field for a comment only after a rating.
+  const [, token = ''] = /feedback\/([^\s#]+)#comment/.exec((await mailbox('bo@example.org'))[0]?.text ?? '') ?? []
+  expect(await getFeedbackPageData(visitor, token)).toMatchObject({ hasRating: true })
 })
 
 it('thanks people who came without a seat', async () => {

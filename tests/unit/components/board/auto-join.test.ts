@@ -75,3 +75,14 @@ it('joins first if an anonymous topic was sent before its author had joined, and
   expect(handleRefusal(justCame).message).toContain('You just joined')
   expect(joins).toEqual(['Bo'])
 })
+
+it('counts a watching member as taking part with the first letter of a topic, during the event', async () => {
+  const times = { startsAt: new Date(noon).toISOString(), endsAt: new Date(noon + 3_600_000).toISOString() }
+  const { store, join, joins } = aPage([{ ok: true }], 'joined')
+  store.setPresence({ present: 1, away: false, meeting: { title: 'May', hasTime: true, timeZone: 'UTC', ...times } })
+  await join()
+  expect(joins).toEqual([])
+
+  await Promise.all([join(true), join(true)])
+  expect(joins).toEqual(['Bo'])
+})
