@@ -353,6 +353,10 @@ async function startClosingRound() {
 }
 
 async function closeTheHour() {
+  // Fay finds the field for her address before she has a takeaway.
+  await fay.phone.getByLabel('Your email address').fill(fay.email)
+  await fay.phone.evaluate(() => scrollTo(0, 0))
+
   for (const [at, guest] of [ana, ben, chen, dana, fay, eli].entries()) {
     const { phone } = guest
     await expectWholeInHeader(phone, 'Closing round')
@@ -369,6 +373,7 @@ async function closeTheHour() {
   await keepScreen(olga.phone, '26 moderator in the closing round')
   await keepScreen(dana.phone, '27 guest has a takeaway')
   await expect(button(dana.phone, 'Email me the notes')).toBeHidden()
+  await expect(fay.phone.getByLabel('Your email address')).toHaveValue(fay.email)
 
   await keepScreen(eli.phone, '28 walk-in has a takeaway')
   await typeInto(eli.phone.getByLabel('Your email address'), eli.email)
@@ -383,6 +388,7 @@ async function publishNotes() {
   await olga.mail(/^Draft of the notes.*#2/)
   await moderatorTaps('Edit notes')
   await keepScreen(phone, '30 moderator edits the notes')
+  // The button is below the draft, which she reads first.
   await press(phone, 'Save and publish')
   moderatorsTaps.push('Save and publish')
   await expectToRead(phone, 'Published. Everyone can read them now.')

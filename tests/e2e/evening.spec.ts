@@ -344,9 +344,10 @@ async function readThanks() {
     expect(thanks.text).not.toContain(note)
   }
 
-  // Ivan has rated on his laptop already.
+  // Ivan has rated on his laptop already, and changes his mind.
   for (const guest of [ivan, lisa]) {
-    await pressInMail(guest.phone, await guest.mail(/^Thanks for coming/), /^Rate/)
+    const link = tally.ratings.has(guest) ? /^Add a comment/ : /^Rate/
+    await pressInMail(guest.phone, await guest.mail(/^Thanks for coming/), link)
     await Promise.all([guest.phone.waitForResponse(/\/api\/feedback\//), press(guest.phone, '4 of 5')])
     tally.ratings.set(guest, 4)
   }

@@ -49,9 +49,7 @@ export function ActingModeratorNotice(): ReactNode {
 }
 
 function whoMayTakeOverText(anybody: boolean): string {
-  return anybody
-    ? t('Join the board to take over.')
-    : t('Anyone signed in with a seat can take over. After 3 minutes, anyone here can.')
+  return anybody ? t('Join the board to take over.') : t('After 3 minutes, anyone here can take over.')
 }
 
 function actingModeratorText(name: string | undefined): string {

@@ -11,16 +11,17 @@ import { usePressGuard } from './use-just-changed.ts'
 import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
 /** The props of the Undo button. After an undo it stands for the action before, which a second press must not undo. */
-function useLastAction() {
+function useLastAction(maxTitleLength?: number) {
   const act = useRecentUndoableAct()
-  const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
+  const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id, maxTitleLength) : ''))
   const guard = usePressGuard(useBoard(({ view }) => view.acts.filter(({ undone }) => undone).length.toString()))
   return act ? { actId: act.id, text, ...guard } : null
 }
 
 /** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
-export function LastActionWithUndo(): ReactNode {
-  const last = useLastAction()
+export function LastActionWithUndo({ isInHeader }: { isInHeader: boolean }): ReactNode {
+  // In some languages the verb follows the title, and would be cut off.
+  const last = useLastAction(isInHeader ? 18 : undefined)
   if (!last) return null
 
   return (

@@ -46,10 +46,10 @@ export function BoardMessage({ slot }: { slot: 'bar' | 'header' }): ReactNode {
   if (hasRefusal) return <RefusalNotice />
 
   // The subtitle names the trouble, so nothing may cover it.
-  return isOffline && !isInBar ? null : <MostImportantNotice />
+  return isOffline && !isInBar ? null : <MostImportantNotice isInHeader={!isInBar} />
 }
 
-function MostImportantNotice(): ReactNode {
+function MostImportantNotice({ isInHeader }: { isInHeader: boolean }): ReactNode {
   const addedId = useBoard(({ index, added }) => (index.topics.has(added ?? '') ? added : null))
   const hasMissed = useBoard(({ missed }) => missed.length > 0)
   const needsModerator = useBoard(({ away, view }) => away && view.stage === 'running')
@@ -58,7 +58,7 @@ function MostImportantNotice(): ReactNode {
   const acting = useActingModeratorModule()
 
   if (addedId) return <TopicAddedNotice topicId={addedId} />
-  if (undoable && controls) return <controls.LastActionWithUndo />
+  if (undoable && controls) return <controls.LastActionWithUndo isInHeader={isInHeader} />
   if (hasMissed && !needsModerator) return <MissedChangesNotice />
   return acting ? <acting.ActingModeratorNotice /> : <SplitSuggestion />
 }

@@ -42,8 +42,6 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
   const { next } = useBoardEvent()
   const { isEarly, wasHeld } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
-  const hasTakeaway = useBoard(({ me }) => Boolean(me?.takeaway))
-  const notesOffer = wasHeld ? children : null
   return (
     <div className="board-body board-closed">
       {isEarly && !cancelled ? (
@@ -51,9 +49,8 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
         </p>
       ) : null}
-      <ClosingRound wasHeld={wasHeld} notesOffer={hasTakeaway ? notesOffer : null} />
+      <ClosingRound wasHeld={wasHeld} notesOffer={wasHeld ? children : null} />
       <div className="closed-side">
-        {notesOffer && !hasTakeaway ? <div className="second-choice">{notesOffer}</div> : null}
         <TimeSpent />
         <div className="board-folds">
           <AllTopicsAndNotes />

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useJustChanged } from '#components/board/bar/use-just-changed.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { mayWriteTakeaway } from '#components/board/live/closed-board.ts'
+import { isAskedAboutMeeting, mayWriteTakeaway } from '#components/board/live/closed-board.ts'
 import { isModerator } from '#components/board/live/people.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { MoreButton } from '#components/board/parts/more-button.tsx'
@@ -14,6 +14,7 @@ import { NoteAuthor } from '#components/board/topics/topic-note-list.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -33,8 +34,6 @@ export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
   const all = useBoard(({ view }) => view.closing) ?? []
   const ownId = useBoard(({ me }) => me?.takeaway?.id)
   const unrated = useBoard(({ me }) => me?.rating === null && !me.ratedElsewhere)
-  // The second tap of a double tap on Add takeaway would land on “Invite me to future events”.
-  const isOfferNew = useJustChanged(String(Boolean(notesOffer)))
 
   const asks = mayWrite && !ownId
   const ownFirst = all.toSorted((a, b) => Number(b.id === ownId) - Number(a.id === ownId))
@@ -42,10 +41,11 @@ export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
     <section aria-label={t('Closing round')} data-home="closing-title" className="stage">
       <div className="stage-table closing-table">
         <h2 id="closing-title" tabIndex={-1} className="stage-title heading-tight">
-          {titleOf({ asks, offersNotes: Boolean(notesOffer), hasTakeaways: all.length > 0 })}
+          {titleOf({ asks, offersNotes: Boolean(ownId && notesOffer), hasTakeaways: all.length > 0 })}
         </h2>
         {asks ? <TakeawayForm /> : null}
-        {notesOffer ? <div className={cx('notes-offer', isOfferNew && 'pointer-events-none')}>{notesOffer}</div> : null}
+        {wasHeld ? <WhyNoTakeaway /> : null}
+        {notesOffer ? <NotesOffer leads={ownId !== undefined}>{notesOffer}</NotesOffer> : null}
         {mayWrite && ownId && unrated ? (
           <p className="needs-script">
             {tRich('Thank you. One more thing: <link>rate the hour</link>.', { link: <a href="#rate-title" /> })}
@@ -67,6 +67,28 @@ export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
         </ul>
       </div>
     </section>
+  )
+}
+
+/** For a guest with a seat who is not known to have come. */
+function WhyNoTakeaway(): ReactNode {
+  const { pageTime } = useBoardLive()
+  const isLeftOut = useBoard(
+    (state) => state.viewer.going && isClosingRoundOpen(state.view, pageTime) && !isAskedAboutMeeting(state),
+  )
+  return isLeftOut ? (
+    <p>{t('Were you there? To add a takeaway, ask an organizer to check you in, and reload this page.')}</p>
+  ) : null
+}
+
+/** Below the takeaways until it `leads`. Only its style changes, so that a typed address stays. */
+function NotesOffer({ leads, children }: { leads: boolean; children: ReactNode }): ReactNode {
+  // The second tap of a double tap on Add takeaway would land on “Invite me to future events”.
+  const hasJustMoved = useJustChanged(String(leads))
+  return (
+    <div className={cx('notes-offer', !leads && 'second-choice order-1', hasJustMoved && 'pointer-events-none')}>
+      {children}
+    </div>
   )
 }
 

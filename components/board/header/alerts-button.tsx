@@ -33,7 +33,7 @@ export function AlertsButton(): ReactNode {
   }
 
   return (
-    <button type="button" className={cx('header-button', isOn && 'on')} onClick={() => void press()}>
+    <button type="button" className={cx('header-button alerts-button', isOn && 'on')} onClick={() => void press()}>
       <Icon of={isOn ? BellRing : Bell} size={18} />
       <span className="header-word">{isOn ? t('Alerts') : t('Turn on alerts')}</span>
     </button>

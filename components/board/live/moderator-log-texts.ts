@@ -1,6 +1,7 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/moderator-log'
 import { t, tIn } from '#lib/translation/t'
+import { cutAtWord } from '#lib/unicode'
 import type { BoardIndex } from './board-lookup-maps.ts'
 import { bidiIsolate } from './labels-and-formatting.ts'
 
@@ -11,11 +12,12 @@ export function logEntryText(
   { kind, by, target, table }: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
   named: NameIndex,
   meId?: string,
+  maxTitleLength = Number.POSITIVE_INFINITY,
 ): string {
   const sentence = sentenceOf(kind as ActKind, {
     byYou: by === meId,
     name: personNameOf(by, named) ?? (table ? t('Someone') : t('A moderator')),
-    topic: quotedTitleOf(target, named) ?? tIn('in place of a title', 'a topic'),
+    topic: quotedTitleOf(target, named, maxTitleLength) ?? tIn('in place of a title', 'a topic'),
     person: personNameOf(target, named) ?? tIn('in place of the person in a log entry', 'someone'),
   })
   return table ? `${sentence} · ${t('table {table}', { table })}` : sentence
@@ -33,9 +35,9 @@ function personNameOf(id: string | null, { people }: NameIndex): string | null {
   return name ? bidiIsolate(name) : null
 }
 
-function quotedTitleOf(id: string | null, { topics }: NameIndex): string | null {
+function quotedTitleOf(id: string | null, { topics }: NameIndex, maxLength: number): string | null {
   const topic = topics.get(id ?? '')
-  return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(topic.title) }) : null
+  return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(cutAtWord(topic.title, maxLength)) }) : null
 }
 
 /** `name` is who acted. `topic` or `person` is their target. */

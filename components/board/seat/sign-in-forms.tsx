@@ -16,6 +16,7 @@ import type { Id } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { requestSignInEmail, sendSignInCode } from './sign-in-requests.ts'
+import { WhichVotesCount } from './which-votes-count.tsx'
 
 export const signInPlace = 'sign-in'
 
@@ -42,6 +43,7 @@ export function SignInEmailForm({ email, to, onSent, back }: EmailFormProps): Re
   return (
     <form className="sign-in-form" noValidate onSubmit={submit}>
       <WhoCanStillJoin />
+      <WhichVotesCount />
       <TextInput
         scope={signInPlace}
         name="email"

@@ -14,6 +14,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { HaveSeatButton } from './have-seat-button.tsx'
 import { useLeaveBoard } from './use-leave-board.ts'
+import { WhichVotesCount } from './which-votes-count.tsx'
 
 const place = 'seat'
 
@@ -84,7 +85,6 @@ function SignInToModerate({ slug }: { slug: string }): ReactNode {
 /** Offers to merge this browser's `guest` with the seat or member `name`. `other` is the one that it doesn't act as. */
 function MergeOffer({ guest, name, other }: { guest: string; name: string; other: 'guest' | 'seat' }): ReactNode {
   const { boardId, mergeGuest, store } = useBoardLive()
-  const mayLoseVotes = useBoard(({ view, me }) => view.stage !== 'closed' && me !== null && me.votes.length > 0)
 
   function finish(outcome: Outcome): void {
     if (outcome.ok) location.reload()
@@ -100,7 +100,7 @@ function MergeOffer({ guest, name, other }: { guest: string; name: string; other
             name: <strong dir="auto">{name}</strong>,
           })}
         </p>
-        {mayLoseVotes ? <p>{t('If you also voted on another device, those votes count instead of these.')}</p> : null}
+        <WhichVotesCount />
         <div className="flex flex-wrap gap-3">
           <Button size="small" onClick={() => void mergeGuest(name).then(finish)}>
             {t('That’s me')}

@@ -28,7 +28,7 @@ export function EventTimeStatus({ event, otherwise = null }: Props): ReactNode {
     return starts > now && starts - now < showStartWithinMs ? t('Starts {time}', { time: time(starts) }) : otherwise
 
   const left = Math.ceil((until - now) / 60_000)
-  if (left <= 0) return t('Ended {time}', { time: time(until) })
+  if (left <= 0) return t('Event ended {time}', { time: time(until) })
 
   if (now < starts) return t('Event ends {time}', { time: time(until) })
 

@@ -13,8 +13,7 @@ function Away(): ReactNode {
 const notice = (board: ReturnType<typeof aBoard>) => wordsOf(drawn(board, 'bo', createElement(Away)))
 
 it('appears from the start of the meeting until the board is closed, even if no one has opened a phase', () => {
-  const missing =
-    'The moderator has stepped away. Anyone signed in with a seat can take over. After 3 minutes, anyone here can.'
+  const missing = 'The moderator has stepped away. After 3 minutes, anyone here can take over.'
   const phase = (name: 'voting' | 'closed') => act(aBoard(), by('mo'), { type: 'set-phase', phase: name })
   expect(notice(aBoard())).toBe(missing.replace('The moderator has stepped away', 'No moderator is here right now'))
   expect(notice(phase('voting'))).toBe(missing)

@@ -95,11 +95,14 @@ it('asks participants for a takeaway until they have one, and shows their own fi
   expect(round(null, one)).toBe('Takeaways Brew')
 })
 
-it('offers the notes in the place of the field once the takeaway is sent, and else beside the round', () => {
-  const summary = (board: Board) => wordsOf(shownTo('bo', board, ClosedSummary, { children: 'Email me' }))
+it('offers the notes in the place of the field once the takeaway is sent, and until then last', () => {
+  const summary = (board: Board) => shownTo('bo', board, ClosedSummary, { children: 'Email me' })
   const one = say(closed(), 'ana', 'Brew')
-  expect(summary(one)).toMatch(/What’s your takeaway\?.*Brew Ana Email me Where the hour went/)
-  expect(summary(say(one, 'bo', 'Nap'))).toMatch(/Want the notes\? Email me .*Brew Ana Where the hour went/)
+  expect(summary(one)).toContain('order-1">Email me')
+
+  const sent = summary(say(one, 'bo', 'Nap'))
+  expect(wordsOf(sent)).toMatch(/Want the notes\? Email me .*Brew Ana/)
+  expect(sent).not.toContain('order-1')
 })
 
 it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a moderator hide it: %o', (settings) => {

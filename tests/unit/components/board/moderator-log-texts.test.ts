@@ -62,3 +62,9 @@ it('uses the same verbs for “you” as for a name', () => {
     expect(you).toMatch(/^You (?:took|carried) /)
   }
 })
+
+it('shortens a title on request, so that the sentence keeps its end', () => {
+  const index = { topics: new Map([['mesh', { title: 'Do we need a service mesh?' }]]), people: new Map() }
+  const text = logEntryText({ kind: 'carry-topic', by: 'mo', target: 'mesh' }, index as never, 'mo', 18)
+  expect(text.replace(/[\u2068\u2069]/g, '')).toBe('You carried “Do we need a…” over')
+})
