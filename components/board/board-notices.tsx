@@ -10,6 +10,7 @@ import { EventLine } from '#components/board/seat/event-line.tsx'
 import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
 import { chathamHouseText } from '#components/site/event-privacy-text.ts'
 import { t } from '#lib/translation/t'
+import { PrivacyNote } from './privacy-note.tsx'
 
 /** The lines above the board that stay true for a while: the way to the event, who you are, and the rule. */
 export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
@@ -32,10 +33,16 @@ export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
       <EventLine event={event} />
       <WhoYouAre slug={event.slug} />
       <EarlyStart />
-      {isChathamHouse ? <p className="text-fine text-muted">{chathamHouseText()}</p> : null}
+      {isChathamHouse ? <ChathamHouseNote /> : null}
       {children}
     </div>
   )
+}
+
+/** During the discussion, the notes' heading says who reads them. */
+function ChathamHouseNote(): ReactNode {
+  const isDiscussing = useBoard(({ view }) => view.phase === 'discussing')
+  return isDiscussing ? <p className="text-fine text-muted">{chathamHouseText()}</p> : <PrivacyNote />
 }
 
 function EarlyStart(): ReactNode {

@@ -36,6 +36,8 @@ test('a board stays live and consistent while the browser translates it', async 
     return own
   }
   const topicId = await command('propose', { title: 'Tea', details: '' })
+  // The header names the phase only once a moderator has begun.
+  for (const phase of ['voting', 'collecting']) await command('set-phase', { phase })
   const guest = await (await browser.newContext()).newPage()
   const crashes: string[] = []
   guest.on('pageerror', ({ message }) => crashes.push(message))
