@@ -166,10 +166,12 @@ export function countHeads(world: World, event: StoredEvent): number | null {
   const members = world.users.flatMap(({ name, account }) => (account && tookPart(meeting, name) ? account : []))
   const arrived = members.filter(({ name }) => checkedIn.has(name))
   const hasDoor = walkIns > 0 || arrived.some(({ name }) => checkedIn.get(name) === 'door')
-  if (!hasDoor && active.size < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
+  // Undo changes the people on paper too, so they are read from the board.
+  const onBoard = active.size > 0 ? active.size + (event.board?.paperVoters ?? 0) : 0
+  if (!hasDoor && onBoard < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
 
   const known = members.filter((member) => !hasDoor || rsvpOf(event, member))
   const parties = arrived.reduce((sum, member) => sum + 1 + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
   const onlyOnBoard = members.filter((member) => !checkedIn.has(member.name) && rsvpOf(event, member))
-  return Math.max(known.length, parties + walkIns + onlyOnBoard.length, active.size)
+  return Math.max(known.length, parties + walkIns + onlyOnBoard.length, onBoard)
 }

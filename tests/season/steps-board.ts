@@ -154,11 +154,15 @@ export const note = userStep(
 )
 
 export const discuss = userStep(
-  'PERSON starts the discussion at EVENT',
+  'PERSON may count people on paper, and starts the discussion at EVENT',
   ['moderator'],
   { which },
   async (scene, { which }) => {
     if (!hasStarted(scene.event)) return null
+
+    const count = which % 3
+    if (count > 0) await send(scene, ({ voting }) => (voting ? { type: 'set-paper-voters', count } : null))
+
     const started = await send(scene, () => ({ type: 'set-phase', phase: 'discussing' }))
     if (!started.ok) return started
     return send(scene, (page) => {

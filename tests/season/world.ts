@@ -57,6 +57,7 @@ type StoredBoard = {
   phase: string
   closedAt: Date | null
   deputyId: string | null
+  paperVoters: number
   participants: { id: string; personId: string | null; hidden: boolean }[]
   texts: { id: string; text: string; hidden: boolean }[]
 }
@@ -122,7 +123,7 @@ export async function readEvents(): Promise<StoredEvent[]> {
              (SELECT count(*) FROM "WalkIn" WHERE "eventId" = e."id") AS "walkIns",
              (SELECT to_json(n) FROM (SELECT "status", "revision" FROM "Notes" WHERE "eventId" = e."id") n) AS notes,
              (SELECT to_json(b) FROM (
-               SELECT "version", "admission", "stage", "phase", "closedAt", "deputyId",
+               SELECT "version", "admission", "stage", "phase", "closedAt", "deputyId", "paperVoters",
                       ARRAY(SELECT to_json(p) FROM (
                         SELECT "id", "personId", "hidden" FROM "Participant" WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
                       ARRAY(SELECT to_json(t) FROM (
