@@ -35,9 +35,9 @@ function personNameOf(id: string | null, { people }: NameIndex): string | null {
   return name ? bidiIsolate(name) : null
 }
 
-function quotedTitleOf(id: string | null, { topics }: NameIndex, maxLength: number): string | null {
+function quotedTitleOf(id: string | null, { topics }: NameIndex, maxTitleLength: number): string | null {
   const topic = topics.get(id ?? '')
-  return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(cutAtWord(topic.title, maxLength)) }) : null
+  return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(cutAtWord(topic.title, maxTitleLength)) }) : null
 }
 
 /** `name` is who acted. `topic` or `person` is their target. */
