@@ -157,11 +157,10 @@ test('the page of every emailed link has its buttons in the first screen', async
 test('Join is in the first screen once the call is open', async ({ page }) => {
   await site.client.query(
     `UPDATE "Event" SET "startsAt" = now() + interval '5 minutes', "endsAt" = now() + interval '65 minutes'
-      WHERE title = $1 AND "startsAt" BETWEEN now() AND now() + interval '1 hour'`,
+      WHERE title = $1 AND "startsAt" BETWEEN now() AND now() + interval '1 day'`,
     [longEvent.title],
   )
   const ofReminders = links.filter(({ kind, url }) => kind === 'event-reminder' && pageKindOf(url) !== 'seat')
-
   expect(await findHiddenButtons(page, ofReminders)).toEqual([])
 
   await page.goto(linkOf('event-reminder', 'j'))
