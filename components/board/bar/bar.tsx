@@ -7,9 +7,9 @@ import { keepFocusInNote } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
 import { BoardMessage } from './message.tsx'
-import { useJustChanged } from './use-just-changed.ts'
 
 /** Holds what to do now. `children` are the buttons of the phase; the next step comes after them, in the corner. */
 export function BottomBar({ idea, children }: { idea: string; children: ReactNode }): ReactNode {

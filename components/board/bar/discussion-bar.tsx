@@ -72,7 +72,7 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   )
 }
 
-/** Whoever presses “Add a note” while typing one means that one. */
+/** Sends the note if one is being typed. Otherwise focuses the field. */
 function sendOrBeginNote(): void {
   const form = noteBeingTyped()?.form
   if (form) form.requestSubmit()

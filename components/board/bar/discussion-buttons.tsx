@@ -14,8 +14,8 @@ import { ActionItem } from '#components/board/parts/menu-items.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t, tIn } from '#lib/translation/t'
-import { usePressGuard } from './use-just-changed.ts'
 
 /** Pause, +1 min and the Timer menu, as one group. */
 export function TimerButtons(): ReactNode {

@@ -5,9 +5,9 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
 import { UndoButton } from './undo-button.tsx'
-import { usePressGuard } from './use-just-changed.ts'
 import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
 /** The props of the Undo button. After an undo it stands for the action before, which a second press must not undo. */

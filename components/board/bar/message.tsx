@@ -79,7 +79,7 @@ function RefusalNotice(): ReactNode {
   )
 }
 
-/** It expires, since at a table phones wake all the time, and it hides the phase and the time. */
+/** It expires, because it hides the phase and the time, and appears whenever a phone is unlocked. */
 function MissedChangesNotice(): ReactNode {
   const { store } = useBoardLive()
   const missed = useBoard((state) => state.missed)

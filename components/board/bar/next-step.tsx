@@ -16,8 +16,8 @@ import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
-import { usePressGuard } from './use-just-changed.ts'
 
 type Step = { label: string; action: BoardAction } | { label: string; dialog: DialogRequest }
 

@@ -1,7 +1,6 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useJustChanged } from '#components/board/bar/use-just-changed.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { isAskedAboutMeeting, mayWriteTakeaway } from '#components/board/live/closed-board.ts'
 import { isModerator } from '#components/board/live/people.ts'
@@ -14,6 +13,7 @@ import { NoteAuthor } from '#components/board/topics/topic-note-list.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
@@ -84,7 +84,7 @@ function WhyNoTakeaway(): ReactNode {
 /** Below the takeaways until it `leads`. Only its style changes, so that a typed address stays. */
 function NotesOffer({ leads, children }: { leads: boolean; children: ReactNode }): ReactNode {
   // The second tap of a double tap on Add takeaway would land on “Invite me to future events”.
-  const hasJustMoved = useJustChanged(String(leads))
+  const hasJustMoved = useJustChanged(leads)
   return (
     <div className={cx('notes-offer', !leads && 'second-choice order-1', hasJustMoved && 'pointer-events-none')}>
       {children}

@@ -103,7 +103,7 @@ function Subtitle(): ReactNode {
   const event = useBoardEvent()
   const phaseName = usePhaseName()
   const { practice } = useBoardLive()
-  // Ahead of the event, its day needs the line.
+  // Before the event, the phase is left out, so that the day fits on the line.
   const isAhead = useBoard(({ view, underway }) => view.stage === 'before' && !underway)
   // A browser may spell the day differently from the server.
   const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>

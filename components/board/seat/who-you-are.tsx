@@ -31,7 +31,7 @@ export function WhoYouAre({ slug }: { slug: string }): ReactNode {
   if (hasOnlyName && seat?.state === 'named') return <MergeOffer guest={guestName} name={seat.name} other="seat" />
 
   // The line is for whoever has just opened the page. It goes with the next phase, when the page changes anyway: after
-  // a delay, it would move the buttons under a finger. People always has it.
+  // a delay, it would move the buttons under a finger. The list of people always shows it.
   const hasJustArrived = phase === phaseAtPageTime
   const hasSeat = hasOnlyName === false && seat
   if (hasSeat)

@@ -33,7 +33,7 @@ export function useLeftOverTopics(): { all: EarlierTopic[]; inSight: EarlierTopi
     ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
     haveSameItems,
   )
-  // Decided once, so that new topics don't take the list from under a finger.
+  // Decided once, so that the list doesn't shrink or fold while someone is about to press a button in it.
   const [count] = useState(() =>
     countLeftOversInSight(store.get().view.topics.filter(({ hidden, secret }) => !hidden && !secret).length),
   )

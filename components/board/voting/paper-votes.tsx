@@ -1,7 +1,6 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import {
   diffPaperVotesToCommands,
@@ -21,7 +20,7 @@ const place = 'paper'
 export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const view = useBoard((state) => state.view)
-  const topics = useBoard((state) => state.view.topics.filter(({ status }) => status === 'open'), haveSameItems)
+  const topics = view.topics.filter(({ status }) => status === 'open')
   const [changes, setChanges] = useState<PaperChanges>({ votes: new Map() })
   const count = paperCountAfter(view, changes)
 

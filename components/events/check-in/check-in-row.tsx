@@ -1,6 +1,7 @@
-import { type MouseEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
+import type { MouseEvent, ReactNode } from 'react'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { type CheckInRow, checkInButtonLabel, checkInStatusText } from '#lib/events/check-in/view'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { t } from '#lib/translation/t'
@@ -28,14 +29,14 @@ export function CheckInListRow({ guest, isOrganizer, onPress }: Props): ReactNod
 }
 
 function CheckInButton({ guest, isOrganizer, onPress }: Props): ReactNode {
-  const hasJustChanged = useHasJustChanged(guest.checkedIn)
+  const hasJustChanged = useJustChanged(guest.checkedIn, ignorePressesMs)
   const label = checkInButtonLabel(guest, isOrganizer)
   if (!label)
     return isOrganizer ? null : <span className="text-center text-fine text-muted">{t('Ask an organizer')}</span>
 
   // Not every browser counts taps in `detail`. The time also covers another host who checks in the same guest.
   const press = (event: MouseEvent) => {
-    if (event.detail < 2 && !hasJustChanged()) onPress()
+    if (event.detail < 2 && !hasJustChanged) onPress()
   }
 
   return (
@@ -48,14 +49,4 @@ function CheckInButton({ guest, isOrganizer, onPress }: Props): ReactNode {
       {label}
     </Button>
   )
-}
-
-function useHasJustChanged(value: boolean): () => boolean {
-  const last = useRef({ value, changedAt: Number.NEGATIVE_INFINITY })
-
-  useLayoutEffect(() => {
-    if (last.current.value !== value) last.current = { value, changedAt: performance.now() }
-  }, [value])
-
-  return () => performance.now() - last.current.changedAt < ignorePressesMs
 }

@@ -4,7 +4,7 @@ import type { Board, Id } from '#lib/board/model/state'
 /** How many topics from earlier meetings a board offers (newest first), and from how many months back. */
 export const CARRY_OVER_LIMITS = { topics: 20, months: 12 } as const
 
-/** How many left-over topics an event's page and its board show unasked: they fill its own topics up to six. */
+/** How many left-over topics an event's page and its board show without a fold: enough to make six topics in all. */
 export function countLeftOversInSight(ownTopics: number): number {
   return Math.max(0, 6 - ownTopics)
 }
