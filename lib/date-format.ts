@@ -103,6 +103,12 @@ export function formatMonthAndDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
 }
 
+/** Formats a date as "December 10", with its year unless that is the year of `besideDay` (YYYY-MM-DD). */
+export function formatDayBeside(day: string, besideDay: string): string {
+  const isSameYear = day.slice(0, 4) === besideDay.slice(0, 4)
+  return (isSameYear ? formatMonthAndDay : formatDate)(new Date(`${day}T12:00:00Z`), 'UTC')
+}
+
 /** Formats a date as "April 2026". */
 export function formatMonth(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)

@@ -8,7 +8,7 @@ import { pictureMarkdown } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/editing/rules'
 import { t } from '#lib/translation/t'
 import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
-import { TextPreview } from './text-preview.tsx'
+import { type RenderText, TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
 import { pictureTypes, usePictureUpload } from './use-picture-upload.ts'
 import { useTextTypedBeforeHydration } from './use-text-typed-before-hydration.ts'
@@ -25,12 +25,21 @@ type Props = Omit<FieldProps, 'label'> & {
   long?: boolean
   /** Names of people to highlight in the text. */
   names?: readonly string[] | undefined
+  renderPreview?: RenderText
 }
 
 const toolButtonClass = 'touch text-fine font-semibold text-rim hover:underline'
 
 /** A field for Markdown, with a preview, pictures and `[[links]]`. It is a plain textarea until CodeMirror has loaded. */
-export function MarkdownEditor({ text, defaultValue, placeholder, long = false, names, ...props }: Props): ReactNode {
+export function MarkdownEditor({
+  text,
+  defaultValue,
+  placeholder,
+  long = false,
+  names,
+  renderPreview,
+  ...props
+}: Props): ReactNode {
   const findLinks = useEditorAction('findLinks', text)
   const render = useEditorAction('preview', text)
   const { field, parent, editor, open } = useCodeMirror(async (typed) => {
@@ -146,7 +155,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
               )}
               <div ref={parent} className="grid min-w-0" />
             </div>
-            {preview ? <TextPreview tree={preview} /> : null}
+            {preview ? <TextPreview tree={preview} render={renderPreview} /> : null}
           </>
         )}
       </Field>

@@ -7,15 +7,12 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
 
-/** `linked` is false on a page that already links to these notes. */
-type Props = { heading: string; of: Highlights; linked?: boolean }
-
-export function TakeawaysCard({ heading, of, linked = true }: Props): ReactNode {
+export function TakeawaysCard({ of }: { of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
   const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatMonthAndDay)(startsAt, timeZone)
   return (
     <Card as="section" tone="remember" className="grid gap-3">
-      <h2 className="eyebrow">{heading}</h2>
+      <h2 className="eyebrow">{t('Last time')}</h2>
       <ul className="grid gap-3 font-medium leading-snug wrap-anywhere">
         {(takeaways.length > 0 ? takeaways : [{ text: title, topic: null }]).map(({ text, topic }) => (
           <li key={text} dir={directionOf(text)}>
@@ -24,11 +21,9 @@ export function TakeawaysCard({ heading, of, linked = true }: Props): ReactNode 
           </li>
         ))}
       </ul>
-      {linked ? (
-        <p className="fact font-semibold">
-          <TextLink href={paths.notes(slug)}>{t('Notes from {day}', { day })}</TextLink>
-        </p>
-      ) : null}
+      <p className="fact font-semibold">
+        <TextLink href={paths.notes(slug)}>{t('Notes from {day}', { day })}</TextLink>
+      </p>
     </Card>
   )
 }

@@ -7,7 +7,7 @@ import { EditorNotices } from '#components/editor/editor-notices.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/save-and-publish-buttons.tsx'
 import { VersionList } from '#components/editor/saved-version-list.tsx'
-import { TextPreview } from '#components/editor/text-preview.tsx'
+import { type RenderText, TextPreview } from '#components/editor/text-preview.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -22,6 +22,7 @@ import { NotesVisibilityHint } from './notes-visibility-hint.tsx'
 import { ParticipantNamesWarning } from './participant-names-warning.tsx'
 import { PhotosField } from './photos-field.tsx'
 import { PrivateDetailsWarning } from './private-details-warning.tsx'
+import { RenderedEventNotes } from './rendered-event-notes.tsx'
 
 const scope = 'notes'
 
@@ -71,6 +72,7 @@ export function NotesForm({
   const isPublished = notes.status === 'published'
   const [marksNames, setMarksNames] = useState(false)
   const link = { optional: true, inputMode: 'url', placeholder: 'https://', autoComplete: 'off' } as const
+  const renderPreview: RenderText = (tree) => <RenderedEventNotes tree={tree} hadBoard={board === 'closed'} />
   // Not translated: a key in the browser’s storage.
   const draftName = `notes ${eventId}`
   return (
@@ -97,14 +99,15 @@ export function NotesForm({
             text={text}
             label={t('Notes')}
             hint={t(
-              'Markdown: ## before a topic, - before a note, [[ for a link to the library. Paste or drop pictures.',
+              'Markdown: ## before a topic, - before a note, “Takeaway:” before what to remember, [[ for a link to the library. Paste or drop pictures.',
             )}
             names={marksNames ? record?.names : undefined}
+            renderPreview={renderPreview}
             long
           />
           <Autosave text={text} />
         </div>
-        {state.preview ? <TextPreview tree={state.preview} /> : null}
+        {state.preview ? <TextPreview tree={state.preview} render={renderPreview} /> : null}
       </div>
       <div className="grid gap-5 lg:row-span-2">
         {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}

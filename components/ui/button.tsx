@@ -6,7 +6,7 @@ import { LinkProgress } from './nav-link.tsx'
 
 type LinkProps = Pick<
   ComponentProps<'a'>,
-  'className' | 'children' | 'id' | 'target' | 'aria-label' | 'aria-describedby'
+  'className' | 'children' | 'id' | 'rel' | 'target' | 'aria-label' | 'aria-describedby'
 > & {
   href: string
   plain?: boolean

@@ -144,14 +144,3 @@ async function createAndReadBoard(boardId: Id, byOrganizer: boolean): Promise<St
   await createBoardIfMissing(db(), boardId, byOrganizer)
   return readBoard(db(), boardId)
 }
-
-export type DiscussedTopic = { title: string; spentMs: number; continued: number; table: number | null }
-
-export async function getDiscussedTopics(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
-  const found = await readBoard(db(), eventId)
-  if (!found || !maySeeEvent(actor, found)) return null
-  const { stage, topics } = viewBoard(found.board, 'public')
-  const discussed = topics.filter((topic) => topic.status === 'discussed' && topic.spentMs > 0)
-  if (stage !== 'closed' || discussed.length === 0) return null
-  return discussed.map(({ title, spentMs, continued, table = null }) => ({ title, spentMs, continued, table }))
-}

@@ -62,6 +62,11 @@ export function isPast(event: { overAt: string }, now: Date): boolean {
   return new Date(event.overAt) <= now
 }
 
+/** Whether the notes are the event's only page: it is over, wasn't canceled, and has published notes. */
+export function notesReplaceEventPage(event: Pick<EventView, 'status' | 'overAt' | 'hasNotes'>, now: Date): boolean {
+  return event.status === 'published' && event.hasNotes && isPast(event, now)
+}
+
 /** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
 export function missingNotesText(event: { overAt: string }, now: Date): string {
   const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000

@@ -324,13 +324,6 @@ async function publishNotes() {
   await cole.phone.goto('/')
   await tally.expectOnPage(cole, cole.phone, 'came', 'going')
   await press(cole.phone, /Coffee #2/)
-  await press(cole.phone, 'See its page')
-  await expectToRead(cole.phone, 'This event is over')
-  await expect(cole.phone.locator('main a[href^="/notes/"]')).toHaveCount(1)
-  await tally.expectOnPage(cole, cole.phone, 'came')
-  await tally.expectVotesOnPage(cole.phone)
-
-  await press(cole.phone, 'Read the notes')
   await expectToRead(cole.phone, note)
   await tally.expectOnPage(cole, cole.phone, 'came')
   await tally.expectVotesOnPage(cole.phone)

@@ -26,7 +26,10 @@ const markdown = `## Retry storms
 
 - Gossip (0 votes)`
 
-test('typed notes start with their takeaways, show known links as entries, and print', async ({ page, request }) => {
+test('typed notes lead with each takeaway, keep their anchors, link to the library, and print', async ({
+  page,
+  request,
+}) => {
   const times = { startsAt: new Date('2022-04-15T01:00Z'), endsAt: new Date('2022-04-15T02:00Z') }
   const event = await aMeeting('Retries', { date: '2022-04-14', ...times })
   await signInByApi(request, 'organizer')
@@ -36,31 +39,61 @@ test('typed notes start with their takeaways, show known links as entries, and p
   await rowsOf(await siteDatabase(), ...insertion('Resource', paper))
 
   await page.setViewportSize({ width: 320, height: 664 })
-  await page.goto(`/notes/${event.slug}`)
+  await page.goto(`/events/${event.slug}?from=mail#h-takeaways`)
+  await expect(page).toHaveURL(`/notes/${event.slug}?from=mail#h-takeaways`)
+  await expect(page.locator(':target').locator('..')).toContainText('Retry in one layer only.')
+
   const notes = page.getByRole('article')
-  await expect(notes.getByRole('heading', { level: 2 })).toHaveText([
-    'If you read nothing else',
-    'Retry storms',
-    'Not reached',
+  await expect(notes.getByRole('heading', { level: 2 })).toHaveText(['Retry storms', 'Not reached'])
+  await expect(notes.getByRole('heading', { level: 3, name: /^(?!Before|Later)/ })).toHaveText([
+    'Takeaways',
+    'Decided',
+    'Done',
   ])
-  await expect(notes.getByRole('heading', { level: 3 })).toHaveText(['Takeaways'])
-  await expect(page.getByRole('main').locator('img').first()).toBeInViewport()
+  await expect(page.getByText('Retry in one layer only.', { exact: true })).toHaveCount(1)
+  await expect(page.getByRole('main').locator('img')).toBeHidden()
   await expect(notes).not.toContainText('0 votes')
-  await expect(notes.getByRole('link', { name: 'example.org' })).toHaveAttribute('href', `${url}#jitter`)
+  await expect(notes.getByRole('link', { name: /^[^I].*jitter$/ })).toHaveAttribute('href', `${url}#jitter`)
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
-  await notes.getByRole('link', { name: 'Retry in one layer only.' }).click()
+
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await expect(page.getByRole('main').locator('img')).toBeVisible()
+  await page.getByRole('navigation', { name: 'Topics' }).getByRole('link', { name: 'Retry storms 10 min' }).click()
   await expect(page.locator(':target')).toHaveText('Retry storms')
 
   await page.emulateMedia({ media: 'print' })
   await expect(notes.getByText('Why 27 requests?')).toBeVisible()
-  await expect(page.getByRole('link', { name: /^(?:Notes|Propose again|See the next event)/ })).toHaveCount(0)
+  await expect(page.getByRole('link', { name: /^(?:Notes|Earlier notes|Later notes|In our library)/ })).toHaveCount(0)
   await expect(notes.locator('section').last()).toHaveCSS('break-inside', 'auto')
   await page.emulateMedia({ media: 'screen' })
 
   const back = page.getByRole('main').locator('header').getByRole('link')
   await notes.getByRole('link', { name: 'Retry storms', exact: true }).click()
   await expect(back).toHaveText(['Notes', 'Retries'])
-  await page.getByRole('link', { name: 'On jitter' }).click()
+  await page.getByRole('link', { name: 'In our library: On jitter' }).click()
   await expect(back).toHaveText(['Library', 'Papers'])
   await rowsOf(await siteDatabase(), 'DELETE FROM "Resource" WHERE "id" = $1', [id])
 })
+
+for (const javaScriptEnabled of [true, false])
+  test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {
+    test.use({ javaScriptEnabled })
+
+    test('Preview shows notes as readers get them', async ({ page }) => {
+      const times = { startsAt: new Date('2022-05-13T01:00Z'), endsAt: new Date('2022-05-13T02:00Z') }
+      const event = await aMeeting('Budgets', { date: '2022-05-12', ...times })
+      await signInByApi(page.request, 'organizer')
+      const text = `## ${newId().slice(-12)}\n\n- A plain note.\n- [ ] Count\n\nTakeaway: Cap early.`
+      for (const data of [{ action: 'begin' }, { action: 'publish', revision: 0, markdown: text }])
+        await expect(await page.request.post(`/api/organize/events/${event.id}/notes`, { data })).toBeOK()
+
+      await page.goto(`/notes/${event.slug}`)
+      const published = await page.getByRole('article').textContent()
+      expect(published).toMatch(/Cap early\.\s*A plain note\.\s*To do/)
+
+      await page.goto(`/organize/events/${event.id}/notes`)
+      if (javaScriptEnabled) await page.locator('.cm-content').waitFor()
+      await page.getByRole('button', { name: 'Preview' }).click()
+      await expect(page.getByRole('region', { name: /^Preview/ })).toHaveText(published ?? '')
+    })
+  })

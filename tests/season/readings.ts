@@ -16,9 +16,10 @@ import { getActionsForBoard } from '#lib/notes/action-items/action-items'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory, getTextVersion } from '#lib/notes/editing/autosave-and-history'
 import { getFeed, getSitemap } from '#lib/notes/feeds/queries'
-import { getHighlights } from '#lib/notes/highlights/queries'
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/queries'
+import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
+import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
 import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { getOwnData } from '#lib/privacy/queries'
 import type { Result } from '#lib/result'
@@ -92,14 +93,19 @@ const sources: Record<string, Source> = {
         getTopicsAndGuests(actor, event.id),
         getEventRoles(actor, event.id),
         getCarryOversAndLastHighlights(actor, event.id),
-        getHighlights(actor, event.id),
         getFrequentTopics(actor, event.id),
         getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),
       ]),
     differsBy: ['appointed'],
   },
   'the page of the notes': {
-    read: ({ actor, event }) => getNotes(actor, event.slug),
+    read: async ({ actor, event }) => {
+      const notes = await getNotes(actor, event.slug)
+      if (!notes) return null
+
+      const { earlier, later } = await getOtherDiscussions(actor, { id: event.id, day: event.date }, notes.tree)
+      return [notes, [...earlier, ...later], await getNeighborMeetings(actor, event.id)]
+    },
     differsBy: ['appointed', 'editor'],
     needsWorker: true,
   },

@@ -100,7 +100,7 @@ export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> 
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|env|html|theme-css|wording|language|unicode|log|text|text-length|excel|slugs|singleton|lru|tracking|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar|translation)\/.+)\.ts)$/
+  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|env|html|theme-css|wording|language|unicode|log|text|text-length|excel|slugs|singleton|in-parallel|lru|tracking|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar|translation)\/.+)\.ts)$/
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =

@@ -11,8 +11,11 @@ import { t, tIn } from '#lib/translation/t'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
+/** `page` is the page that shows the roles, and that their buttons return to. */
+type EventWithRoles = { id: string; slug: string; page: 'event' | 'notes' }
+
 type RoleListProps = {
-  event: { id: string; slug: string }
+  event: EventWithRoles
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
   actions: RoleActions | null
@@ -69,9 +72,10 @@ const roleNamesInParentheses = perLanguage(() => ({
 
 const formClass = 'grid justify-items-start gap-3'
 
-const hiddenFieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
+const hiddenFieldsOf = (event: EventWithRoles, { role }: RoleView) => ({
   eventId: event.id,
   slug: event.slug,
+  page: event.page,
   role,
 })
 
@@ -91,7 +95,7 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
 }
 
 type OwnRoleControlsProps = {
-  event: { id: string; slug: string }
+  event: EventWithRoles
   view: RoleView
   mine: NonNullable<RoleView['mine']>
   actions: RoleActions

@@ -9,7 +9,7 @@ import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/ev
 import { guestState, type RsvpState } from '#lib/events/rules-guest-state'
 import { canceledEvents, publicEvents, publishedEvents } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
-import { placeLabel } from '#lib/events/view'
+import { notesReplaceEventPage, placeLabel } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/account/personal-calendar-url'
@@ -217,12 +217,18 @@ async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> 
   return rows.map(toPublic)
 }
 
-/** The slug and modification time of public events, up to 20,000. */
+/** The slug and modification time of public events that have a page of their own, up to 20,000. */
 async function listEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
-  return db().event.findMany({
+  const events = await db().event.findMany({
     where: publicEvents,
-    select: { slug: true, updatedAt: true },
+    select: { slug: true, updatedAt: true, status: true, overAt: true, notes: { select: { status: true } } },
     orderBy: { id: 'asc' },
     take: 20_000,
+  })
+
+  const now = new Date()
+  return events.flatMap(({ slug, updatedAt, status, overAt, notes }) => {
+    const event = { status, overAt: overAt.toISOString(), hasNotes: notes?.status === 'published' }
+    return notesReplaceEventPage(event, now) ? [] : [{ slug, updatedAt }]
   })
 }

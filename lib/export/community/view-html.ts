@@ -8,6 +8,7 @@ import { pictureIdOf } from '#lib/markdown/links'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { picturePathOf } from './schema.ts'
+import { staticNotesTreeOf } from './view-notes.ts'
 import {
   type Item,
   nonEmptySections,
@@ -97,8 +98,17 @@ function renderSection(section: Section, context: Context): ElementContent[] {
         section.items.map((item) => renderListItem(item, context.up)),
       ),
     ]
-  if ('pictures' in section) return section.pictures.map((picture) => renderPicture(picture, context.up))
-  const tree = withDirections(withTranslatedFootnotes(section.text.tree))
+  if ('pictures' in section)
+    return [
+      h(
+        '.scrolls.photos',
+        { tabIndex: 0 },
+        section.pictures.map((picture) => renderPicture(picture, context.up)),
+      ),
+    ]
+
+  const arranged = section.source?.startsWith('notes:') ? staticNotesTreeOf(section.text.tree) : section.text.tree
+  const tree = withDirections(withTranslatedFootnotes(arranged))
   const shift = (section.heading ? 3 : 2) - topHeadingLevelOf(tree)
   return tree.children.flatMap((node) => adaptNodeForStaticSite(node, shift, context))
 }

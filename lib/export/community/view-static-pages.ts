@@ -190,9 +190,10 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
     sections: [
       { text: event.summary, source: `event:${event.id}` },
       { heading: t('With'), items: event.with.map(listItemOfWithRow) },
-      ...(notes ? [{ heading: t('Notes'), text: notes, source: `notes:${event.id}` as const }] : []),
+      { items: extras.filter(({ url }) => url).map(linkItem) },
       { heading: t('Photos'), pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
-      { heading: t('Links'), items: [...extras.filter(({ url }) => url), ...event.links].map(linkItem) },
+      ...(notes ? [{ heading: t('Notes'), text: notes, source: `notes:${event.id}` as const }] : []),
+      { heading: t('Links'), items: event.links.map(linkItem) },
     ],
   }
 }

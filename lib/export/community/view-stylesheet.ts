@@ -45,6 +45,11 @@ main img { display: block; max-width: 100%; max-height: 32rem; margin: 1rem 0; b
 .items p { margin: 0.2rem 0 0; }
 .task-list-item { list-style: none; }
 .scrolls { margin: 1rem 0; overflow-x: auto; }
+.photos { display: flex; gap: 0.5rem; }
+.photos img { max-width: none; height: 14rem; margin: 0; }
+.takeaways { margin: 1rem 0; padding: 0.6rem 1rem; border-radius: 0.5rem; background: var(--soft); font-weight: 500; }
+.row { display: grid; grid-template-columns: 6rem minmax(0, 1fr); align-items: baseline; gap: 0.5rem; margin: 0.4rem 0; }
+:is(.takeaways, .row) > div > :is(p, ul) { margin: 0; padding: 0; list-style: none; }
 blockquote { margin: 1rem 0; padding-left: 1rem; border-left: 3px solid var(--accent); }
 code { font: 0.9em ui-monospace, monospace; }
 pre { width: max-content; min-width: calc(100% - 2rem); margin: 0; padding: 1rem; border-radius: 0.5rem; background: var(--soft); }

@@ -5,6 +5,7 @@ import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
 import { readBoardNotes, readModeratorHiddenTexts } from '#lib/notes/store'
+import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { readEntry } from '#lib/resources/library/store-library-pages'
@@ -208,8 +209,11 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const rendered = ref.textKind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown)
+  if (!rendered.ok) return rendered
+
   const source = ref.textKind === 'other' ? undefined : (`${ref.textKind}:${ref.textId}` as const)
-  return rendered.ok ? ok(await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })) : rendered
+  const tree = await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })
+  return ok(ref.textKind === 'notes' ? await addLinksToLibraryEntries(actor, tree) : tree)
 }
 
 export async function listLinkSuggestions(

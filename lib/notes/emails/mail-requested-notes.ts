@@ -19,11 +19,12 @@ import { notesAndRecordingLinks } from './mail-blocks.ts'
 const maxNotesLength = 8_000
 
 /**
- * Moves the takeaways of the whole event above the topics, as the notes' page does. In a draft they follow those of the
- * last topic, under the same heading.
+ * Moves the takeaways of the whole event above the topics, where a long email can't cut them off. In a draft they follow
+ * those of the last topic, under the same heading.
  */
 function withEventTakeawaysFirst(tree: Root): Root {
-  const lead = new Set<RootContent>(notesOutlineOf(tree, new Map()).lead)
+  const parts = notesOutlineOf(tree).flatMap((chapter) => chapter.parts)
+  const lead = new Set<RootContent>(parts.flatMap(({ kind, blocks }) => (kind === 'closing' ? blocks : [])))
   const firstTopicAt = topicSectionsOf(tree)[0]?.firstBlock ?? tree.children.length
   const [intro, rest] = [tree.children.slice(0, firstTopicAt), tree.children.slice(firstTopicAt)]
 

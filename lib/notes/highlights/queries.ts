@@ -14,34 +14,23 @@ export type Highlights = {
   startsAt: Date
   timeZone: string
   takeaways: TakeawayWithTopic[]
-  photo: PictureView | null
-  recordingUrl: string | null
 }
 
 const maxTakeaways = 3
 
 const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND event_is_public(e)`
 
-async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
+/**
+ * Up to three takeaways of the previous event. Null if it has no published notes. There is no fallback to an older event,
+ * because the page labels them "last time".
+ */
+export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { tree: Root })[]>`
-    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree", n."recordingUrl", n."photos" -> 0 AS "photo"
-      FROM ${published} WHERE e."id" = ${eventId}`
+    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"
+      FROM ${published} WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid))`
   if (!row) return null
   const { tree, ...event } = row
   return { ...event, takeaways: takeawaysWithTopicsOf(tree, maxTakeaways) }
-}
-
-/** Up to three takeaways, the first photo and the recording from an event's notes; null unless the notes are published. */
-export async function getHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
-  return readHighlights(Prisma.sql`${eventId}::uuid`)
-}
-
-/**
- * The highlights of the previous event. Null if it has no published notes. There is no fallback to an older event, because
- * the page labels the highlights "last time".
- */
-export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
-  return readHighlights(Prisma.sql`(SELECT previous_event_id(${eventId}::uuid))`)
 }
 
 /** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */

@@ -154,6 +154,7 @@ const labelPattern = (...patterns: string[]) => new RegExp(`^(?:${patterns.join(
 
 export const takeawaysHeading = labelPattern(`(?:key |main )?${anyOf('takeaway')}`)
 export const decisionsHeading = labelPattern(anyOf('decision'))
+export const linksHeading = labelPattern(anyOf('link'))
 
 /** Matches a heading whose list items are action items. Such a heading is not a topic. */
 export const actionsHeading = labelPattern(anyOf('action'))
@@ -180,11 +181,12 @@ export const isNotReachedHeading = (title: string): boolean => rows.some(({ notR
 
 const number = '\\d{1,9}(?:[,.\\s]\\d{2,3}){0,3}'
 const votes = `(${number}) ${anyOf('votes')}`
-const time = `(?:${anyOf('underAMinute')}|${number} (?:min|${anyOf('minutes')}))`
+const time = `(?:${anyOf('underAMinute')}|(?<minutes>${number}) (?:min|${anyOf('minutes')}))`
+const table = `${anyOf('table')} \\d{1,2}(?: \\(.+\\))?`
 
-/** Matches "5 votes, 10 minutes, table 2 (Kitchen)", and captures the 5. */
+/** Matches "5 votes, 10 minutes, table 2 (Kitchen)". Its groups are the three facts, and the 10 as `minutes`. */
 export const factsLine = new RegExp(
-  `^(?:${votes}(?:, | · |$))?(?:${time}(?:(?:, | · )${anyOf('table')} \\d{1,2}(?: \\(.+\\))?)?)?$`,
+  `^(?:(?<votes>${votes})(?:, | · |$))?(?:(?<time>${time})(?:(?:, | · )(?<table>${table}))?)?$`,
 )
 
 /** Matches " (5 votes)" after a topic that wasn't reached, and captures "5 votes" and the 5. */

@@ -161,7 +161,7 @@ function undiscussedTopicBlocks(topics: readonly DraftTopic[], escapeText: Escap
   return [`## ${heading}`, items.join('\n')]
 }
 
-/** The "Takeaways" section for the board's closing round. The notes page shows it at the top, not as a topic. */
+/** The "Takeaways" section for the board's closing round. The notes page doesn't show it as a topic. */
 function closingRoundBlocks(takeaways: readonly string[], escapeText: Escaper): string[] {
   return takeaways.length > 0
     ? [`## ${draftHeadingOf('takeaway')}`, takeaways.map((text) => `- ${escapeText(text)}`).join('\n')]

@@ -8,7 +8,8 @@ import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { getBacklinks, getLibraryItemsLinkedByTopic, resolveLinks } from '#lib/resources/mentions/queries'
 import * as store from './store-read.ts'
-import { type TopicPage, topicPageTreeOf, withHeadingAnchors } from './view.ts'
+import { listSameSubjectDiscussions, type Side } from './store-same-subject.ts'
+import { type TopicItem, type TopicPage, topicPageTreeOf, withHeadingAnchors } from './view.ts'
 
 const discussionsShown = 5
 
@@ -27,13 +28,24 @@ export async function getTopic(
       source: `notes:${topic.event.id}`,
     }),
     getLibraryItemsLinkedByTopic(actor, topic.id),
-    store.listSameSubjectDiscussions(db(), row, 'earlier', discussionsShown),
-    store.listSameSubjectDiscussions(db(), row, 'later', discussionsShown),
+    listDiscussions(row, 'earlier'),
+    listDiscussions(row, 'later'),
     getBacklinks(actor, { kind: 'topic', id: topic.id }, page),
     listCovers(db(), [topic.event.id]),
   ])
   const covered = covers.get(topic.event.id)
   return covered ? { ...topic, tree, covered, library, earlier, later, backlinks } : null
+}
+
+async function listDiscussions(row: store.TopicRow, side: Side): Promise<TopicItem[]> {
+  const found = await listSameSubjectDiscussions(
+    db(),
+    { id: row.event.id, day: row.day },
+    [row],
+    side,
+    discussionsShown,
+  )
+  return found.map(({ topic }) => topic)
 }
 
 /** A topic's blocks of the rendered notes. Loads the whole notes only to resolve links to headings, which are rare. */

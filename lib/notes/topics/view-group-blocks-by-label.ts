@@ -6,12 +6,16 @@ import {
   attendanceLabel,
   decisionsHeading,
   isNotReachedHeading,
+  linksHeading,
   takeawaysHeading,
 } from '#lib/notes/text/rules-headings'
 
-/** A run of blocks of one kind. If `isTitled` is set, the first block is its title, such as "Decisions". */
+/**
+ * A run of blocks of one kind. If `isTitled` is set, the first block is its title, such as "Decisions". `closing` is
+ * the takeaways of the whole event, below its topics.
+ */
 export type NotesPart = {
-  kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'unreached'
+  kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'links' | 'closing' | 'unreached'
   blocks: Element[]
   isTitled?: true
 }
@@ -63,9 +67,12 @@ export function groupBlocksByLabel(nodes: readonly RootContent[]): NotesPart[] {
 }
 
 function partKindOfTitle(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
-  if (block.tagName === 'p') return isList(next) ? partKindOfLabel(blockTextOf(block)) : undefined
-  if (!isHeading(block)) return undefined
-  return isNotReachedHeading(blockTextOf(block)) ? 'unreached' : partKindOfLabel(blockTextOf(block))
+  const isParagraph = block.tagName === 'p'
+  if (isParagraph ? !isList(next) : !isHeading(block)) return undefined
+
+  const words = blockTextOf(block)
+  if (linksHeading.test(words)) return 'links'
+  return !isParagraph && isNotReachedHeading(words) ? 'unreached' : partKindOfLabel(words)
 }
 
 /** Where the part titled by block `at` ends: after its last list, or if it has none, where its section ends. */
@@ -86,8 +93,12 @@ function partKindOfLinePrefix(line: Element): NotesPart['kind'] | undefined {
   return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
 }
 
+/** Whether a line starts with a label, such as "Decision:". */
+export const hasLabelPrefix = (line: Element): boolean =>
+  partKindOfLabel(label.exec(blockTextOf(line))?.[1] ?? '') !== undefined
+
 /** The items of a bulleted list, or the lines of a paragraph. Other blocks have none. */
-function linesOf(block: Element): Element[] {
+export function linesOf(block: Element): Element[] {
   if (block.tagName === 'ul') return block.children.filter(isElement)
   if (block.tagName !== 'p') return []
   const lines: ElementContent[][] = [[]]
@@ -102,10 +113,7 @@ const newline = { type: 'text', value: '\n' } as const
 const lineBreak: Element = { type: 'element', tagName: 'br', properties: {}, children: [] }
 
 /** Splits a bulleted list or a paragraph into runs of consecutive lines that have the same key. */
-export function groupLinesBy<Key>(
-  block: Element,
-  keyOf: (line: Element) => Key | undefined,
-): [Key | undefined, Element][] {
+function groupLinesBy<Key>(block: Element, keyOf: (line: Element) => Key | undefined): [Key | undefined, Element][] {
   const runs: [Key | undefined, Element][] = []
   for (const line of linesOf(block)) {
     const [key, last] = [keyOf(line), runs.at(-1)]
@@ -118,7 +126,7 @@ export function groupLinesBy<Key>(
 
 /** The takeaways of a part as plain text: its list items, or else its paragraphs. */
 export function takeawaysIn({ kind, blocks, isTitled }: NotesPart): string[] {
-  if (kind !== 'takeaways') return []
+  if (kind !== 'takeaways' && kind !== 'closing') return []
   if (!isTitled) return blocks.flatMap(linesOf).map((line) => blockTextOf(line).replace(label, ''))
   const items = blocks.filter(isList).flatMap(({ children }) => children.filter(isElement))
   return (items.length > 0 ? items : blocks.filter(({ tagName }) => tagName === 'p')).map(blockTextOf).filter(Boolean)

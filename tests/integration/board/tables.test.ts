@@ -184,5 +184,5 @@ it('names a topic’s table in the draft of the notes', async () => {
   accepted(await run(mo, boardId, { type: 'set-phase', phase: 'closed' }))
 
   const { tree } = renderDraft((await readBoardNotes(db(), boardId))?.topics ?? [])
-  expect(topicBodyOf(tree.children.slice(1), new Map()).facts).toContain(' · table 2 (Kitchen, *left*)')
+  expect(topicBodyOf(tree.children.slice(1)).facts.table).toBe('table 2 (Kitchen, *left*)')
 })

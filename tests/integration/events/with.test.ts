@@ -12,7 +12,6 @@ import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/r
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
-import { getHighlights } from '#lib/notes/highlights/queries'
 import { createOffer } from '#lib/people/offers/store'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { searchSite } from '#lib/search/queries'
@@ -121,15 +120,6 @@ it('deletes a talk’s row with its speaker, also in copies and after the offer 
   valued(await deleteOwnAccount(sam, { email: sam.email, words: false }))
   const all = [...(await db().event.findMany()), ...(await db().series.findMany())]
   expect(all.map((one) => one.with)).toEqual(Array(5).fill([acme]))
-})
-
-it('has the recording once the notes are published', async () => {
-  const { id: eventId } = await anEvent()
-  const recordingUrl = 'https://example.org/recording'
-  await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, recordingUrl } })
-  expect(await getHighlights(visitor, eventId)).toBeNull()
-  await db().notes.updateMany({ data: { status: 'published', publishedAt: new Date() } })
-  expect(await getHighlights(visitor, eventId)).toMatchObject({ recordingUrl })
 })
 
 it('removes a talk’s row when its speaker’s name is hidden', async () => {

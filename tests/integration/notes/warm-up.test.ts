@@ -7,7 +7,7 @@ import { getAnnouncement } from '#lib/events/invitations/queries'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { getHighlights, getNotesTeasers } from '#lib/notes/highlights/queries'
+import { getNotesTeasers } from '#lib/notes/highlights/queries'
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
@@ -52,17 +52,15 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   await db().notes.updateMany({ data: { photos: [photo] } })
   const shown = async () => [
     (await getCarryOversAndLastHighlights(olga, next.id)).lastTime,
-    await getHighlights(olga, last.id),
     (await getNotesTeasers(olga, [last])).get(last.id) ?? null,
   ]
-  expect(await shown()).toEqual([null, null, null])
+  expect(await shown()).toEqual([null, null])
   await publish(olga, last.id)
   const highlights = {
     slug: last.slug,
     takeaways: ['Add jitter.', 'Two', 'Three'].map((text) => ({ text, topic: 'Clocks' })),
-    photo,
   }
-  expect(await shown()).toMatchObject([highlights, highlights, { photo, topic: 'Clocks', topics: 2 }])
+  expect(await shown()).toMatchObject([highlights, { photo, topic: 'Clocks', topics: 2 }])
   expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
   expect(await shown()).toEqual([null, null, null])

@@ -8,6 +8,7 @@ import { withMissingItems } from '#lib/notes/text/rules-missing-board-items'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
 import { notesOutlineOf } from '#lib/notes/topics/view-outline'
+import { shownPartsOf } from '#lib/notes/topics/view-shown-parts'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 
@@ -50,14 +51,14 @@ describe.each(languageCodes)('after a switch, a draft in %s', (language) => {
 
   it('keeps its structure', () => {
     const draft = draftBeforeSwitch()
-    const { chapters } = notesOutlineOf(treeOf(draft), new Map())
+    const chapters = notesOutlineOf(treeOf(draft))
     expect(topicSectionsOf(treeOf(draft)).map(({ title }) => title)).toEqual(['Άλφα'])
-    expect(chapters[0]?.topic?.votes).toBe(12_345)
+    expect(chapters[0]?.topic?.facts.votes?.count).toBe(12_345)
     expect(chapters.map(({ parts }) => parts.map(({ kind }) => kind))).toEqual([
       ['question', 'takeaways', 'decisions', 'actions'],
-      ['unreached'],
+      ['closing', 'unreached'],
     ])
-    expect(JSON.stringify(chapters[1])).toContain('notes-votes')
+    expect(JSON.stringify(shownPartsOf(chapters[1]?.parts ?? []))).toContain('notes-votes')
     expect(findActionItems(draft)).toHaveLength(1)
   })
 

@@ -6,56 +6,69 @@ import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import { type Chapter, notesOutlineOf, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
-import type { LibraryItem } from '#lib/resources/library/view-library'
+import { titlesIn } from '#lib/notes/topics/view-other-discussions'
+import { type Chapter, factsTextOf, notesOutlineOf, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
+import { labelOfPart, shownPartsOf } from '#lib/notes/topics/view-shown-parts'
 
 const url = 'https://example.org/jitter'
-const jitter = { id: 'jitter', title: 'Backoff and Jitter' } as LibraryItem
-const outline = (markdown: string) => notesOutlineOf(renderMarkdownOrThrow(markdown).tree, new Map([[url, jitter]]))
+const outline = (markdown: string) => notesOutlineOf(renderMarkdownOrThrow(markdown).tree)
 
-const words = (blocks: readonly RootContent[]) => blocks.map(textOf).join(' ').replace(/\s+/g, ' ').trim()
+const words = (blocks: readonly RootContent[]) => {
+  const lines = blocks.flatMap((block) => (block.type === 'element' && block.tagName === 'ul' ? block.children : block))
+  return lines.map(textOf).join(' ').replace(/\s+/g, ' ').trim()
+}
+
+/** A chapter's parts as readers get them, each with its label or else its kind. */
 const parts = (chapter: Chapter | undefined) =>
-  chapter?.parts.map((part) =>
-    part.kind === 'entries'
-      ? `entries: ${part.entries.map(({ item, said }) => `${item.id} ${said}`.trim()).join(', ')}`
-      : `${part.kind}: ${words(part.blocks)}`,
-  )
+  shownPartsOf(chapter?.parts ?? []).map((part) => `${labelOfPart(part, true) ?? part.kind}: ${words(part.blocks)}`)
+
+const factsOf = (chapter: Chapter | undefined) => chapter?.topic && factsTextOf(chapter.topic.facts)
 
 describe('the outline of a board’s draft', () => {
   const left = { spentMs: 0, discussedOrder: null, lines: [] }
-  const { digest, chapters } = outline(
-    buildNotesDraftMarkdown([
-      {
-        ...{ title: 'Retry storms', votes: 5, spentMs: 600_000, discussedOrder: 1 },
-        ...{ merged: ['Herds'], questions: ['Why 27 requests?'] },
-        lines: [
-          { kind: 'note', text: 'Three layers.' },
-          { kind: 'takeaway', text: 'Retry once.' },
-          { kind: 'decision', text: 'No retries in the proxy.' },
-          { kind: 'action', text: 'Count layers', owner: 'Ana' },
-          { kind: 'link', text: url },
-        ],
-      },
-      { ...left, title: 'Secret', votes: null, spentMs: 1, discussedOrder: 2 },
-      { ...left, title: 'Paxos', votes: 2, questions: ['Why?'] },
-      { ...left, title: 'Gossip', votes: 0, lines: [{ kind: 'note', text: 'It got (0 votes)' }] },
-    ]),
+  const chapters = outline(
+    buildNotesDraftMarkdown(
+      [
+        {
+          ...{ title: 'Retry storms', votes: 5, spentMs: 600_000, discussedOrder: 1 },
+          ...{ merged: ['Herds'], questions: ['Why 27 requests?'] },
+          lines: [
+            { kind: 'note', text: 'Three layers.' },
+            { kind: 'takeaway', text: 'Retry once.' },
+            { kind: 'decision', text: 'No retries in the proxy.' },
+            { kind: 'action', text: 'Count layers', owner: 'Ana' },
+            { kind: 'link', text: url },
+          ],
+        },
+        { ...left, title: 'Secret', votes: null, spentMs: 1, discussedOrder: 2 },
+        { ...left, title: 'Paxos', votes: 2, questions: ['Why?'] },
+        { ...left, title: 'Gossip', votes: 0, lines: [{ kind: 'note', text: 'It got (0 votes)' }] },
+      ],
+      undefined,
+      ['Good hour.'],
+    ),
   )
 
-  it('starts with the takeaways', () => expect(digest).toMatchObject([{ text: 'Retry once.' }]))
-
-  it('has a topic’s votes, time, question and kinds of entries', () => {
-    expect(chapters[0]?.topic).toMatchObject({ title: 'Retry storms', votes: 5, facts: '5 votes · 10 minutes' })
+  it('has a topic’s question, takeaway and notes, and then its rows', () => {
     expect(parts(chapters[0])).toEqual([
       'question: Together with: Herds Why 27 requests?',
+      'Takeaways: Retry once.',
       'text: Three layers.',
-      'takeaways: Takeaways Retry once.',
-      'decisions: Decisions No retries in the proxy.',
-      'actions: Actions Count layers (Ana)',
-      'text: Links',
-      'entries: jitter',
+      'Decided: No retries in the proxy.',
+      'To do: Count layers (Ana)',
+      `Links: ${url}`,
     ])
-    expect(chapters[1]?.topic).toMatchObject({ votes: null, facts: 'less than a minute' })
+  })
+
+  it('has the votes and minutes as numbers too', () => {
+    expect(chapters.flatMap(({ topic }) => topic?.facts ?? [])).toEqual([
+      { votes: { count: 5, text: '5 votes' }, time: { minutes: 10, text: '10 minutes' }, table: null },
+      { votes: null, time: { minutes: 0, text: 'less than a minute' }, table: null },
+    ])
+  })
+
+  it('names its topics, also those that weren’t reached', () => {
+    expect(chapters.flatMap(titlesIn)).toEqual(['Retry storms', 'Secret', 'Paxos', 'Gossip'])
   })
 
   it('reads the votes, time, table and question of whatever the draft writes', () => {
@@ -73,50 +86,54 @@ describe('the outline of a board’s draft', () => {
         const draft = buildNotesDraftMarkdown([
           { ...topic, title: 'Raft', questions: ['Why?'], discussedOrder: 1, lines: [] },
         ])
-        const [chapter] = outline(draft).chapters
+        const [chapter] = outline(draft)
         const facts = /^\*(.*)\*$/m.exec(draft)?.[1]?.replaceAll(', ', ' · ')
-        expect(chapter?.topic).toMatchObject({ votes: topic.votes, facts })
+        expect([chapter?.topic?.facts.votes?.count ?? null, factsOf(chapter)]).toEqual([topic.votes, facts])
         expect(chapter?.parts.map(({ kind }) => kind)).toEqual(['question'])
       }),
     )
   })
 
-  it('does not say that an unreached topic had no votes', () => {
-    expect(parts(chapters[2])).toEqual(['unreached: Not reached Paxos 2 votes Why? Gossip It got (0 votes)'])
+  it('ends with the closing round, and doesn’t say that an unreached topic had no votes', () => {
+    expect(parts(chapters[2])).toEqual([
+      'Closing round: Good hour.',
+      'Not reached: Paxos 2 votes Why? Gossip It got (0 votes)',
+    ])
   })
 })
 
 describe('the outline of typed notes', () => {
   it.each([
     ['Only words.\n\n- And a list', ['text: Only words. And a list']],
-    ['- a\n- Decision: b\n- [ ] c\n- d', ['text: a', 'decisions: Decision: b', 'actions: ☐ c', 'text: d']],
-    ['a\n**Takeaway:** b\nc', ['text: a', 'takeaways: Takeaway: b', 'text: c']],
-    ['**Next steps**\n\n- a\n\nThanks', ['actions: Next steps a', 'text: Thanks']],
-    ['## Actions\n\n### Ana\n\n- a\n\n### Bo\n\n- b', ['actions: Actions Ana a Bo b']],
+    ['- a\n- Decision: b\n- [ ] c\n- d', ['text: a', 'Decided: b', 'To do: ☐ c', 'text: d']],
+    ['a\n**Takeaway:** b\nc', ['text: a', 'Takeaways: b', 'text: c']],
+    ['**Takeaway**: at 10:30, *stop*', ['Takeaways: at 10:30, stop']],
+    ['**Next steps**\n\n- a\n\nThanks', ['To do: a', 'text: Thanks']],
+    ['- [x] a\n- [x] b', ['Done: ☑ a ☑ b']],
+    ['## Actions\n\n### Ana\n\n- a\n\n### Bo\n\n- b', ['To do: Ana a Bo b']],
     ['Decisions are hard.\n\n- a', ['text: Decisions are hard. a']],
+    ['a\n\n## Actions', ['text: a']],
     [
-      `- [that post](${url}): short\n- https://example.org/b`,
-      ['entries: jitter that post: short', 'text: https://example.org/b'],
+      '## Raft\n\n- [ ] a\n- b\n- Decision: c\n- Takeaway: d\n- e\n- Takeaway: f',
+      ['Takeaways: d f', 'text: b e', 'Decided: c', 'To do: ☐ a'],
     ],
-    [`Read [this](${url}) and [this](${url}).`, ['text: Read this and this.', 'entries: jitter']],
-    [`Read [this](${url}).\n\n${url}`, ['text: Read this.', 'entries: jitter']],
+    ['## Raft\n\nBring:\n\n- [ ] a\n\nThat’s all.', ['text: Bring:', 'To do: ☐ a', 'text: That’s all.']],
+    ['## Raft\n\n### Logs\n\nDecision: a\n\n### Terms\n\nb', ['text: Logs', 'Decided: a', 'text: Terms b']],
   ])('finds the parts of %j', (markdown, expected) => {
-    expect(outline(markdown).chapters.flatMap(parts)).toEqual(expected)
+    expect(outline(markdown).flatMap(parts)).toEqual(expected)
   })
 
   it('marks a short line above a list, but no sentence', () => {
-    const [part] = outline('Office VPN\n\n- a\n\nWe met.\n\n- b').chapters.flatMap(({ parts }) => parts)
-    const marked = part?.kind === 'text' ? part.blocks.filter(({ properties }) => properties.className) : []
-    expect(words(marked)).toBe('Office VPN')
+    const [part] = shownPartsOf(outline('Office VPN\n\n- a\n\nWe met.\n\n- b').flatMap(({ parts }) => parts))
+    expect(words(part?.blocks.filter(({ properties }) => properties.className) ?? [])).toBe('Office VPN')
   })
 
-  it('moves takeaways of the whole event to the top, instead of repeating them', () => {
-    const { lead, digest, chapters } = outline('## Raft\n\nLogs\n\n## Key takeaways\n\n- Elect one')
-    expect(words(lead)).toBe('Key takeaways Elect one')
-    expect([digest, chapters.flatMap(parts)]).toEqual([[], ['text: Logs']])
+  it('leaves takeaways of the whole event above the first topic, and moves later ones to the end', () => {
+    const markdown = '## Key takeaways\n\n- a\n\n## Raft\n\nb\n\n## Takeaways\n\n- c\n\n## Paxos\n\nd'
+    expect(outline(markdown).flatMap(parts)).toEqual(['Takeaways: a', 'text: b', 'text: d', 'Closing round: c'])
   })
 
-  it('keeps every word, in any order of any two blocks', () => {
+  it('shows every word but the labels, in any order of any two blocks', () => {
     const blocks = [
       ...[
         '# Title',
@@ -126,6 +143,7 @@ describe('the outline of typed notes', () => {
         '### Takeaways',
         '## Not reached',
         '### Actions',
+        '### Links',
         'Decisions:',
       ],
       ...['*3 votes, 2 minutes*', '> Why', '- a\n  - b\n- Action: c\n\n  d', '1. e\n2. Takeaway: f', '- [x] g', '---'],
@@ -139,17 +157,22 @@ describe('the outline of typed notes', () => {
       ],
     ]
     const sorted = (text: string) => text.match(/[\p{L}\p{N}]+/gu)?.sort()
+    const withoutLabels = (texts: string[]) =>
+      sorted(texts.join(' ').replace(/Takeaways?|Not reached|Actions?|Decisions|TODO|Links/g, ''))
     for (const start of ['', '## Topic'])
       for (const markdown of blocks.flatMap((a) => blocks.map((b) => [start, a, b].join('\n\n')))) {
         const { tree } = renderMarkdownOrThrow(markdown)
-        const { lead, chapters } = notesOutlineOf(tree, new Map([[url, jitter]]))
-        const shown = chapters.flatMap(({ topic, parts }) => [
-          topic ? `${textOf(topic.heading)} ${topic.facts}` : '',
-          ...parts.map((part) =>
-            part.kind === 'entries' ? part.entries.map(({ said }) => said).join(' ') : words(part.blocks),
-          ),
+        const chapters = notesOutlineOf(tree)
+        const kept = chapters.flatMap((chapter) => [
+          chapter.topic ? `${textOf(chapter.topic.heading)} ${factsOf(chapter)}` : '',
+          ...chapter.parts.map(({ blocks }) => words(blocks)),
         ])
-        expect(sorted([words(lead), ...shown].join(' ')), markdown).toEqual(sorted(words(tree.children)))
+        expect(sorted(kept.join(' ')), markdown).toEqual(sorted(words(tree.children)))
+
+        const all = chapters.flatMap(({ parts }) => parts)
+        const shown = shownPartsOf(all).map(({ blocks }) => words(blocks))
+        const written = all.map(({ blocks }) => words(blocks))
+        expect(withoutLabels(shown), markdown).toEqual(withoutLabels(written))
       }
   })
 })

@@ -81,7 +81,7 @@ export default async function InvitationPage({
           </>
         }
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
-        aside={lastTime ? <TakeawaysCard heading={t('Last time')} of={lastTime} /> : null}
+        aside={lastTime ? <TakeawaysCard of={lastTime} /> : null}
       >
         <JoinNow event={event} option={join} />
         <div className={cx(join && 'second-choice')}>

@@ -96,7 +96,14 @@ async function runRsvpCommand(
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : choice))
 }
 
-const RoleForm = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
+const RoleForm = z.object({
+  eventId: id,
+  slug: storedSlug,
+  role: eventRole,
+  named: z.enum(['on', 'off']).optional(),
+  /** The page that has the form. */
+  page: z.enum(['event', 'notes']).default('event'),
+})
 type RoleForm = z.output<typeof RoleForm>
 
 /** Claims a role at the event. */
@@ -122,10 +129,10 @@ async function runEventRoleCommand(
 ): Promise<FormState> {
   return runForm(form, RoleForm, {
     command,
-    done: ({ slug }) => {
+    done: ({ slug, page }) => {
       // The redirect below changes only the URL's hash, so refresh first, or the page would show old data.
       refresh()
-      redirect(`${paths.event(slug)}#roles`)
+      redirect(`${page === 'notes' ? paths.notes(slug) : paths.event(slug)}#roles`)
     },
   })
 }

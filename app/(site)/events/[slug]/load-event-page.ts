@@ -16,7 +16,7 @@ import type { EventAccess } from '#lib/events/venue/api'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue/venue'
 import { type EventPageView, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
-import { getHighlights } from '#lib/notes/highlights/queries'
+import { inParallel } from '#lib/in-parallel'
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
@@ -64,7 +64,6 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     declined: over || event.mine ? null : getOwnDecline(actor, event.id),
     talks: getPublicTalkTopics(actor, stored),
     fromEarlierEvents: over || event.hasNotes ? null : getCarryOversAndLastHighlights(actor, event.id),
-    highlights: event.hasNotes ? getHighlights(actor, event.id) : null,
   })
 
   // A cookie may remember a guest's RSVP. Ignore it right after the RSVP form was sent, to show the form's result.
@@ -115,11 +114,4 @@ async function loadAccess(actor: Actor, event: EventPageView): Promise<EventAcce
   ])
 
   return access && { ...access, joinUrl: personalLink ?? access.joinUrl }
-}
-
-/** Like `Promise.all`, with a name for each value. */
-async function inParallel<T extends object>(fields: T): Promise<{ [Name in keyof T]: Awaited<T[Name]> }> {
-  const entries = Object.entries(fields).map(async ([name, value]) => [name, await value])
-
-  return Object.fromEntries(await Promise.all(entries))
 }

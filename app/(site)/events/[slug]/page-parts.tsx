@@ -6,7 +6,7 @@ import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/l
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
-import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
+import { talkRowsOf } from '#components/events/talk-rows.tsx'
 import { WithList } from '#components/events/with-list.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
@@ -20,7 +20,7 @@ import { UserText } from '#components/ui/user-text.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { callLinkHintForViewer } from '#lib/events/venue/api'
 import { paths } from '#lib/paths'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 import { claim, giveBack, showName } from './actions.ts'
 import type { EventPageData } from './load-event-page.ts'
 import type { ViewerState } from './viewer-state.ts'
@@ -66,14 +66,6 @@ function CanceledNotice({ reason }: { reason: string | null }): ReactNode {
   )
 }
 
-/** The takeaways of last time, or of this event. Not a component: the layout must see a null to leave out its box. */
-export function takeawaysCardOf({ fromEarlierEvents, highlights, past }: EventPageData): ReactNode {
-  if (fromEarlierEvents?.lastTime) return <TakeawaysCard heading={t('Last time')} of={fromEarlierEvents.lastTime} />
-  if (highlights?.takeaways.length) return <TakeawaysCard heading={t('Takeaways')} of={highlights} linked={!past} />
-
-  return null
-}
-
 /** The button near the top while there is no Join: to a live board, or else the viewer's shortcut. */
 export function TopButton({ page, viewer }: ViewerProps): ReactNode {
   const { event } = page
@@ -99,10 +91,11 @@ export function TopButton({ page, viewer }: ViewerProps): ReactNode {
   )
 }
 
+/** For notes that don't replace this page: those of an event that isn't over, was canceled, or is a draft. */
 export function NotesButton({ page: { event } }: PageProp): ReactNode {
   return (
     <p>
-      <ButtonLink href={paths.notes(event.slug)} wide>
+      <ButtonLink href={paths.notes(event.slug)} variant="secondary" wide>
         {t('Read the notes')}
       </ButtonLink>
     </p>
@@ -123,19 +116,6 @@ export function Details({ page }: PageProp): ReactNode {
   ]
 
   return rows.length > 0 ? <LabeledDetailsList items={rows} /> : null
-}
-
-function talkRowsOf(talks: readonly string[]): DetailRow[] {
-  if (talks.length === 0) return []
-
-  const label = talks.length === 1 ? tIn('presentation', 'Talk') : t('Talks')
-  const value = talks.map((talk) => (
-    <span key={talk} dir="auto" className="block wrap-anywhere">
-      {talk}
-    </span>
-  ))
-
-  return [{ label, value }]
 }
 
 function deadlineRowsOf({ actor, event, over }: EventPageData): DetailRow[] {
@@ -200,7 +180,7 @@ export function Roles({ page, viewer }: ViewerProps): ReactNode {
   return (
     <Section id="roles" title={roles.some(({ open }) => open > 0) ? t('Help out') : t('Who does what')}>
       <RoleList
-        event={page.event}
+        event={{ id: page.event.id, slug: page.event.slug, page: 'event' }}
         roles={roles}
         actions={viewer.mayTakeRoles ? { claim, giveBack, showName } : null}
         over={page.over}

@@ -7,16 +7,15 @@ import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
-import { RecordingLink } from '#components/events/recording-link.tsx'
+import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
-import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
 import { isPublicEvent } from '#lib/events/rules-status'
-import { eventDescriptionExcerptOf } from '#lib/events/view'
+import { eventDescriptionExcerptOf, notesReplaceEventPage } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { paths } from '#lib/paths'
@@ -34,7 +33,6 @@ import {
   Subscribe,
   Summary,
   TopButton,
-  takeawaysCardOf,
   WhenAndWhere,
 } from './page-parts.tsx'
 import { viewerStateOf } from './viewer-state.ts'
@@ -44,7 +42,7 @@ type Props = PageProps<'/events/[slug]'>
 // Cached, because metadata and page both need the event.
 const readEvent = cache(async (slug: string) => getEvent(await currentActor(), slug))
 
-/** An event's page: when and where it is, the viewer's RSVP, and its topics. Afterwards, it leads to the notes. */
+/** An event's page: when and where it is, the viewer's RSVP, and its topics. Afterwards, it redirects to the notes. */
 export default async function EventPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const { slug } = await params
@@ -52,11 +50,13 @@ export default async function EventPage({ params, searchParams }: Props): Promis
 
   const found = await readEvent(slug)
   if (!found) return notFoundPage(t('We can’t find that event. It may have moved or been removed.'))
+  if (notesReplaceEventPage(found, new Date())) redirect(withCurrentQueryString(paths.notes(found.slug), query))
   if (found.slug !== slug) redirect(withCurrentQueryString(paths.event(found.slug), query))
 
   const page = await loadEventPage(actor, found, query)
   const viewer = viewerStateOf(page, { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel })
-  const { event, site, preview, past, over, join, gathering, highlights, fromEarlierEvents } = page
+  const { event, site, preview, past, over, join, gathering, fromEarlierEvents } = page
+  const lastTime = fromEarlierEvents?.lastTime
 
   return (
     <Page tight>
@@ -71,19 +71,17 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         kicker={viewer.live ? <Badge tone="now">{t('Live now')}</Badge> : null}
         facts={<WhenAndWhere page={page} />}
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
-        aside={takeawaysCardOf(page)}
+        aside={lastTime ? <TakeawaysCard of={lastTime} /> : null}
       >
         <JoinNow event={event} option={join} />
         {join ? null : <TopButton page={page} viewer={viewer} />}
-        {viewer.leadsToNotes ? <NotesButton page={page} /> : null}
-        {highlights?.recordingUrl ? <RecordingLink url={highlights.recordingUrl} /> : null}
+        {event.hasNotes ? <NotesButton page={page} /> : null}
         <Details page={page} />
 
         {viewer.summaryComesFirst ? <Summary page={page} /> : null}
         <Rsvp page={page} viewer={viewer} />
         {viewer.summaryComesFirst ? null : <Summary page={page} />}
 
-        {highlights?.photo ? <UploadedPicture picture={highlights.photo} lazy /> : null}
         <TopicsSoFar board={gathering.board} slug={event.slug} past={over} waiting={fromEarlierEvents?.waiting} />
         <GettingThere page={page} />
         <Roles page={page} viewer={viewer} />

@@ -9,8 +9,6 @@ export type ViewerState = {
   live: boolean
   /** A button near the top that leads to the RSVP form. */
   shortcut: { href: string; label: string } | null
-  /** Whether the page starts with its one link to the notes. */
-  leadsToNotes: boolean
   /** Newcomers read the summary before the RSVP card. Guests see their own RSVP first. */
   summaryComesFirst: boolean
   /** Whether phones show the RSVP card at the end of the page, since a button at the top stands in for it. */
@@ -30,15 +28,13 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
 
   const live = page.meetingIsOpen || page.gathering.board?.live === true
   const shortcut = mayRsvp && !hasJustSentForm(page) ? shortcutToForm(title) : null
-  const leadsToNotes = page.past && event.hasNotes
 
   return {
     card,
     live,
     shortcut,
-    leadsToNotes,
     summaryComesFirst: mayRsvp || page.over,
-    cardComesLast: (shortcut !== null || leadsToNotes) && join === null,
+    cardComesLast: shortcut !== null && join === null,
     cardIsSecondChoice: (live || join !== null) && join?.kind !== 'get-link',
     offersFutureEvents: query.said === 'yes' || Boolean(query.chose),
     maySeeGuests: !preview && (event.moderates || isOrganizer(actor)),

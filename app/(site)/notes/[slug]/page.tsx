@@ -2,28 +2,27 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { EventDateTime } from '#components/events/event-date-time.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { EventJsonLd } from '#components/events/event-json-ld.tsx'
+import { Page } from '#components/layout/page.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
+import { NeighborMeetingLinks } from '#components/notes/neighbor-meetings.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
-import { NotesSidebar } from '#components/notes/notes-sidebar.tsx'
 import { RenderedEventNotes } from '#components/notes/rendered-event-notes.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
-import { BackLink } from '#components/ui/back-link.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SharePrompt } from '#components/ui/share-prompt.tsx'
-import { getPrivacy } from '#lib/board/privacy'
-import { getDiscussedTopics } from '#lib/board/queries'
-import { formatDay } from '#lib/date-format'
+import { env } from '#lib/env'
+import { getEvent } from '#lib/events/pages/queries'
+import { notesReplaceEventPage } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
-import { getNotes, getNotesWithResolvedLinks } from '#lib/notes/queries'
+import { withCurrentQueryString } from '#lib/http/keep-query-string'
+import { getNotes } from '#lib/notes/queries'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getLinkedLibraryItems, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
+import { loadNotesPage } from './load-notes-page.ts'
+import { Aside, Details, Head, NextEvent } from './page-parts.tsx'
 
 type Props = PageProps<'/notes/[slug]'>
 
@@ -48,56 +47,44 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   }
 }
 
+/** The page of a past meeting: its notes, and what its event's page had. */
 export default async function NotesPage({ params, searchParams }: Props): Promise<ReactNode> {
-  const { slug } = await params
-  const notes = await getCachedNotes(slug)
-  if (!notes) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
-  if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
-  const { event, extras, status, mayEdit } = notes
-  const [{ tree, backlinks }, discussedTopics, privacy, next] = await Promise.all([
-    getNotesWithResolvedLinks(actor, notes, pageNumber.parse((await searchParams).page)),
-    getDiscussedTopics(actor, event.id),
-    getPrivacy(actor, event.id),
-    getNextEventAcceptingTopics(actor),
-  ])
-  const known = await getLinkedLibraryItems(actor, tree)
+  const { slug } = await params
+  const query = await searchParams
+
+  const notes = await getCachedNotes(slug)
+  const event = notes && (await getEvent(actor, notes.event.slug))
+  if (!notes || !event) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
+
+  const path = paths.notes(event.slug)
+  if (event.slug !== slug) redirect(withCurrentQueryString(path, query))
+
+  const page = await loadNotesPage(actor, notes, event, pageNumber.parse(query.page))
+
   return (
-    <Page>
-      {status === 'draft' ? (
-        <Notice tone="warning" title={t('This is a draft.')} className="mb-8">
+    <Page tight>
+      {notes.status === 'draft' ? (
+        <Notice tone="warning" title={t('This is a draft.')} className="my-4">
           {t('Only organizers and this event’s moderators and note-takers can see it.')}
         </Notice>
       ) : null}
+      {notesReplaceEventPage(event, new Date()) ? (
+        <EventJsonLd event={event} url={env().siteUrl + path} community={page.site.name} />
+      ) : null}
+
       <div className="notes-page">
-        <div className="notes-picture [grid-area:picture]">
-          <NotesPhotos photos={extras.photos} event={notes.covered} />
-        </div>
-        <PageHeader
-          className="mb-0! [grid-area:head]"
-          kicker={<BackLink to={[[t('Notes'), paths.allNotes()]]} />}
-          title={event.title}
-          lead={<span className="-mt-2 block text-body">{formatDay(new Date(event.startsAt), event.timeZone)}</span>}
-          actions={
-            mayEdit ? (
-              <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary" size="small">
-                {t('Edit notes')}
-              </ButtonLink>
-            ) : null
-          }
-        />
-        <article aria-label={t('Notes from {title}', { title: event.title })} className="notes [grid-area:text]">
-          <RenderedEventNotes {...{ tree, known }} next={status === 'published' ? next : null} />
-          {status === 'published' ? (
-            <SharePrompt path={paths.notes(event.slug)} title={t('Notes from {title}', { title: event.title })} />
-          ) : null}
+        <Head page={page} />
+        <NotesPhotos photos={notes.extras.photos} />
+        <Aside page={page} />
+        <article aria-label={t('Notes from {title}', { title: event.title })}>
+          <RenderedEventNotes tree={page.tree} hadBoard={page.board?.stage === 'closed'} others={page.others} />
         </article>
-        <NotesSidebar
-          {...{ event, extras, discussedTopics, privacy, next }}
-          when={<EventDateTime event={event} past />}
-        />
+        <NeighborMeetingLinks {...page.neighbors} day={page.day} />
+        <NextEvent page={page} />
+        <Details page={page} />
       </div>
-      <BacklinkSection backlinks={backlinks} path={paths.notes(event.slug)} />
+      <BacklinkSection backlinks={page.backlinks} path={path} />
     </Page>
   )
 }

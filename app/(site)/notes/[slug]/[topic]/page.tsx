@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
-import { TopicNotesCard } from '#components/notes/rendered-event-notes.tsx'
+import { RenderedTopicNotes } from '#components/notes/rendered-event-notes.tsx'
 import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { ProposeTopicLink } from '#components/resources/propose-topic-link.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -13,10 +13,11 @@ import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/http/current-request'
 import { getTopic } from '#lib/notes/topics/queries'
+import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
 import { type TopicItem, topicAnchorOf } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getLinkedLibraryItems, getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
+import { getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
@@ -80,8 +81,8 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         title={title}
       />
       <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
-        <article aria-label={t('Notes on this topic')} className="notes">
-          <TopicNotesCard tree={tree} known={await getLinkedLibraryItems(actor, tree)} />
+        <article aria-label={t('Notes on this topic')} className="max-w-[43.75rem]">
+          <RenderedTopicNotes tree={await addLinksToLibraryEntries(actor, tree)} />
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />

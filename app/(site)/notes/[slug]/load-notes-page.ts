@@ -1,0 +1,46 @@
+import type { Actor } from '#lib/auth/actor'
+import { getPrivacy } from '#lib/board/privacy'
+import { getPublicTopicsOfEvent } from '#lib/board/queries'
+import { localDateOf } from '#lib/dates'
+import { getNextEvent } from '#lib/events/pages/queries'
+import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
+import type { EventPageView } from '#lib/events/view'
+import { inParallel } from '#lib/in-parallel'
+import { getNotesWithResolvedLinks } from '#lib/notes/queries'
+import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
+import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
+import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
+import type { NotesView } from '#lib/notes/view'
+import { resolveLinks } from '#lib/resources/mentions/queries'
+import { currentSite } from '#lib/site/cached-settings'
+
+export type NotesPageData = Awaited<ReturnType<typeof loadNotesPage>>
+
+/** Reads everything that a meeting's page shows to this actor, who may read its notes. */
+export async function loadNotesPage(actor: Actor, notes: NotesView, event: EventPageView, backlinksPage: number) {
+  const day = localDateOf(new Date(event.startsAt), event.timeZone)
+
+  const { text, ...loaded } = await inParallel({
+    text: loadText(actor, notes, day, backlinksPage),
+    summary: event.summary ? resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` }) : null,
+    site: currentSite(),
+    board: getPublicTopicsOfEvent(actor, event.id),
+    privacy: getPrivacy(actor, event.id),
+    roles: getEventRoles(actor, event.id),
+    talks: getPublicTalkTopics(actor, event),
+    neighbors: getNeighborMeetings(actor, event.id),
+    nextEvent: getNextEvent(actor),
+  })
+
+  return { ...loaded, ...text, actor, notes, event, day }
+}
+
+async function loadText(actor: Actor, notes: NotesView, day: string, backlinksPage: number) {
+  const { tree, backlinks } = await getNotesWithResolvedLinks(actor, notes, backlinksPage)
+
+  return inParallel({
+    backlinks,
+    tree: addLinksToLibraryEntries(actor, tree),
+    others: getOtherDiscussions(actor, { id: notes.event.id, day }, tree),
+  })
+}

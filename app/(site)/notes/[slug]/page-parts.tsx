@@ -1,0 +1,192 @@
+import type { ReactNode } from 'react'
+import { claim, giveBack, showName } from '#app/(site)/events/[slug]/actions'
+import { boardLinkLabel } from '#components/events/board-link.tsx'
+import { EventCover } from '#components/events/event-cover.tsx'
+import { EventDateTime } from '#components/events/event-date-time.tsx'
+import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
+import { RoleList } from '#components/events/roles/role-list.tsx'
+import { talkRowsOf } from '#components/events/talk-rows.tsx'
+import { WithList } from '#components/events/with-list.tsx'
+import { NotesContents } from '#components/notes/notes-contents.tsx'
+import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { Markdown } from '#components/ui/markdown.tsx'
+import { ShareButton } from '#components/ui/share-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { isOrganizer } from '#lib/auth/actor'
+import { formatDay, formatDayWithYearIfFar } from '#lib/date-format'
+import { formatPastPlace, isPast } from '#lib/events/view'
+import { excerptOf } from '#lib/markdown/excerpt'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
+import type { NotesPageData } from './load-notes-page.ts'
+
+// The parts of a meeting's page around its notes, from top to bottom.
+
+type PageProp = { page: NotesPageData }
+type DetailRow = { label: string; value: ReactNode }
+
+/** A longer summary would push the first topic off a phone's first screen, so only its beginning shows. */
+const longSummaryLength = 300
+
+export function Head({ page }: PageProp): ReactNode {
+  const { event, notes } = page
+  const { came } = notes.extras
+
+  return (
+    <header className="notes-head">
+      <p className="fact text-muted">
+        <time dateTime={page.day}>{formatDay(new Date(event.startsAt), event.timeZone)}</time> ·{' '}
+        <bdi>{formatPastPlace(event)}</bdi>
+        {came ? ` · ${t('{count, plural, one {# came} other {# came}}', { count: came })}` : null}
+      </p>
+      <h1 dir={directionOf(event.title)} className="heading-tight text-display">
+        {event.title}
+      </h1>
+      <Summary page={page} />
+      <WithList rows={event.with} />
+      <HeadButtons page={page} />
+    </header>
+  )
+}
+
+function Summary({ page: { event, summary } }: PageProp): ReactNode {
+  if (!summary) return null
+  if (event.summary.length <= longSummaryLength) return <Markdown tree={summary} className="notes-summary" />
+
+  const beginning = excerptOf(summary, 140)
+
+  return (
+    <div className="notes-long-summary">
+      <p dir={directionOf(beginning)} className="notes-summary">
+        {beginning}
+      </p>
+      <details className="fold">
+        <summary>{t('The whole description')}</summary>
+        <Markdown tree={summary} className="notes-summary" />
+      </details>
+    </div>
+  )
+}
+
+function HeadButtons({ page: { event, notes } }: PageProp): ReactNode {
+  const links = [
+    { label: t('Watch the recording'), url: notes.extras.recordingUrl },
+    { label: t('See the slides'), url: notes.extras.slidesUrl },
+  ]
+
+  return (
+    <p className="notes-buttons">
+      {links.map(({ label, url }) =>
+        url ? (
+          <ButtonLink key={label} href={url} rel="noopener nofollow" plain variant="secondary" size="small">
+            {label}
+          </ButtonLink>
+        ) : null,
+      )}
+      {notes.mayEdit ? (
+        <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary" size="small">
+          {t('Edit notes')}
+        </ButtonLink>
+      ) : null}
+      {notes.status === 'published' ? (
+        <ShareButton path={paths.notes(event.slug)} title={t('Notes from {title}', { title: event.title })} />
+      ) : null}
+    </p>
+  )
+}
+
+/** The cover and the table of contents. A phone shows only an uploaded cover, and only if there are no photos. */
+export function Aside({ page: { notes, tree } }: PageProp): ReactNode {
+  const showsOnPhones = notes.covered.cover !== null && notes.extras.photos.length === 0
+
+  return (
+    <div className={cx('notes-aside', !showsOnPhones && 'max-lg:hidden')}>
+      <EventCover event={notes.covered} shape="card" decorative={false} lazy className="aspect-[19/10]" />
+      <NotesContents tree={tree} />
+    </div>
+  )
+}
+
+export function NextEvent({ page: { event, nextEvent } }: PageProp): ReactNode {
+  // Notes that are published early belong to the next event itself.
+  if (!nextEvent || nextEvent.id === event.id) return null
+
+  const day = formatDayWithYearIfFar(new Date(nextEvent.startsAt), nextEvent.timeZone, new Date())
+
+  return (
+    <div className="notes-next-event">
+      <p>{tRich('We meet again on {day}.', { day: <strong>{day}</strong> })}</p>
+      <NextEventButtons next={nextEvent} state={nextEvent.mine?.state} later={[]} board={null} join={null} />
+    </div>
+  )
+}
+
+/** What few readers need: the time, the rule, talks, links, the board, and who did what. */
+export function Details({ page }: PageProp): ReactNode {
+  const { actor, event, roles, privacy } = page
+  const rows = [
+    { label: t('When'), value: <EventDateTime event={event} past /> },
+    ...privacySummaryRowsOf(privacy),
+    ...talkRowsOf(page.talks),
+    ...linkRowsOf(page),
+    ...boardRowsOf(page),
+    ...guestRowsOf(page),
+  ]
+
+  return (
+    <aside aria-label={t('Event details')} className="notes-details">
+      <LabeledDetailsList items={rows} />
+      {roles.length > 0 ? (
+        <section id="roles">
+          <h2 className="eyebrow mb-2">{t('Who does what')}</h2>
+          <RoleList
+            event={{ id: event.id, slug: event.slug, page: 'notes' }}
+            roles={roles}
+            actions={actor.kind === 'member' ? { claim, giveBack, showName } : null}
+            over={isPast(event, new Date()) || event.status === 'cancelled'}
+            showsAvatars={!privacy.chathamHouse}
+          />
+        </section>
+      ) : null}
+    </aside>
+  )
+}
+
+function linkRowsOf({ event, notes: { extras } }: NotesPageData): DetailRow[] {
+  const links = event.links.filter(({ url }) => url !== extras.recordingUrl && url !== extras.slidesUrl)
+  if (links.length === 0) return []
+
+  const value = (
+    <ul className="grid gap-1">
+      {links.map(({ label, url }) => (
+        <li key={label + url}>
+          <a href={url} rel="noopener nofollow" className="wrap-anywhere">
+            {label}
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
+
+  return [{ label: t('Links'), value }]
+}
+
+function boardRowsOf({ event, board }: NotesPageData): DetailRow[] {
+  if (!board || board.topics.length === 0) return []
+
+  // A board that no one closed would otherwise ask for topics or votes.
+  const label = boardLinkLabel({ ...board, stage: 'closed' })
+  return [{ label: t('Board'), value: <TextLink href={paths.board(event.slug)}>{label}</TextLink> }]
+}
+
+function guestRowsOf({ actor, event }: NotesPageData): DetailRow[] {
+  if (!event.moderates && !isOrganizer(actor)) return []
+
+  const value = <TextLink href={paths.organizeEvent(event.id)}>{t('See who RSVP’d')}</TextLink>
+  return [{ label: t('Guests'), value }]
+}

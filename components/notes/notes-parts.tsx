@@ -1,0 +1,71 @@
+import type { Element, Root } from 'hast'
+import { LibraryBig } from 'lucide'
+import type { ComponentProps, ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
+import { Icon } from '#components/ui/icon.tsx'
+import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
+import { libraryLinkClass } from '#lib/notes/topics/view'
+import type { NotesPart } from '#lib/notes/topics/view-group-blocks-by-label'
+import { labelOfPart, type ShownPart, shownPartsOf } from '#lib/notes/topics/view-shown-parts'
+
+export const rootOf = (children: Element[]): Root => ({ type: 'root', children })
+
+type Props = {
+  parts: readonly NotesPart[]
+  /** How many levels to shift the writer's headings. */
+  shift: number
+  /** The heading level of labels such as "Decided". */
+  labelLevel: number
+  hadBoard?: boolean
+}
+
+/** The content of a topic, or the text between topics. */
+export function NotesParts({ parts, ...rest }: Props): ReactNode {
+  // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their position
+  return shownPartsOf(parts).map((part, at) => <Part key={at} part={part} {...rest} />)
+}
+
+function Part({ part, shift, labelLevel, hadBoard = false }: Omit<Props, 'parts'> & { part: ShownPart }): ReactNode {
+  const { kind, blocks, anchors } = part
+  const label = labelOfPart(part, hadBoard)
+  const text = <Markdown tree={rootOf(blocks)} shift={shift} components={{ a: NotesLink }} className="entry" />
+  if (!label) return <div className={`notes-${kind}`}>{text}</div>
+
+  const isTakeaway = kind === 'takeaways' || (kind === 'closing' && !hadBoard)
+
+  return (
+    <LabeledPart
+      label={label}
+      labelLevel={labelLevel}
+      className={isTakeaway ? 'notes-takeaways' : cx('notes-row', `notes-${kind}`)}
+    >
+      {anchors.map((id) => (
+        <span key={id} id={id} className="notes-anchor" />
+      ))}
+      {text}
+    </LabeledPart>
+  )
+}
+
+const headings = ['h2', 'h3', 'h4', 'h5', 'h6'] as const
+
+type LabeledPartProps = { label: string; labelLevel: number; className: string; children: ReactNode }
+
+export function LabeledPart({ label, labelLevel, className, children }: LabeledPartProps): ReactNode {
+  const Heading = headings[labelLevel - 2] ?? 'h6'
+
+  return (
+    <div className={className}>
+      <Heading className="notes-label">{label}</Heading>
+      {children}
+    </div>
+  )
+}
+
+function NotesLink({ children, ...rest }: ComponentProps<'a'>): ReactNode {
+  return (
+    <MarkdownLink {...rest}>
+      {rest.className === libraryLinkClass ? <Icon of={LibraryBig} size={15} /> : children}
+    </MarkdownLink>
+  )
+}

@@ -1,0 +1,32 @@
+import type { Element, Root } from 'hast'
+import type { Actor } from '#lib/auth/actor'
+import { isHeading } from '#lib/markdown/headings'
+import { replaceLinks } from '#lib/markdown/wiki'
+import { itemPath, type LibraryItem } from '#lib/resources/library/view-library'
+import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
+import { t } from '#lib/translation/t'
+import { libraryLinkClass } from './view.ts'
+import { isElement } from './view-group-blocks-by-label.ts'
+
+/** After each link to another site that is in the library, adds a link to its entry. That link has no text. */
+export async function addLinksToLibraryEntries(actor: Actor, tree: Root): Promise<Root> {
+  const known = await getLinkedLibraryItems(actor, tree)
+
+  const withEntry = (link: Element): Element[] => {
+    const href = String(link.properties.href)
+    const item = known.get(href)
+    return item && !href.startsWith('/') ? [link, linkToEntry(item)] : [link]
+  }
+
+  const children = tree.children.map((node) =>
+    isElement(node) && !isHeading(node) ? replaceLinks(node, withEntry) : node,
+  )
+  return { ...tree, children }
+}
+
+function linkToEntry(item: LibraryItem): Element {
+  const title = t('In our library: {title}', { title: item.title })
+  const properties = { href: itemPath(item), title, ariaLabel: title, className: [libraryLinkClass] }
+
+  return { type: 'element', tagName: 'a', properties, children: [] }
+}

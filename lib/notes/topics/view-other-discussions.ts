@@ -1,0 +1,60 @@
+import type { Element, ElementContent } from 'hast'
+import { formatDayBeside } from '#lib/date-format'
+import { votesSuffix } from '#lib/notes/text/rules-headings'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { type TopicItem, topicAnchorOf } from './view.ts'
+import { blockTextOf, isElement, isList } from './view-group-blocks-by-label.ts'
+import type { Chapter } from './view-outline.ts'
+
+/** A topic on the same subject at another meeting, with its first takeaway. */
+export type Discussion = TopicItem & { takeaway: string | null }
+
+/** The nearest discussions before and after a meeting on `day`, by the titles of that meeting's topics. */
+export type OtherDiscussions = {
+  day: string
+  earlier: ReadonlyMap<string, Discussion>
+  later: ReadonlyMap<string, Discussion>
+}
+
+export const discussionPathOf = ({ event, slug }: TopicItem): string =>
+  `${paths.notes(event.slug)}#${topicAnchorOf(slug)}`
+
+/** The titles of a chapter's topic, and of those that it lists as not reached. */
+export function titlesIn({ topic, parts }: Chapter): string[] {
+  const lists = parts.flatMap(({ kind, blocks }) => (kind === 'unreached' ? blocks.filter(isList) : []))
+  const unreached = lists.flatMap((list) => list.children.filter(isElement).map(unreachedTitleOf))
+
+  return topic ? [topic.title, ...unreached] : unreached
+}
+
+/** Adds a link to each unreached topic in a list that a later meeting discussed. */
+export function withLaterDiscussions(block: Element, { day, later }: OtherDiscussions): Element {
+  if (!isList(block)) return block
+
+  const withLink = (item: Element): Element => {
+    const found = later.get(unreachedTitleOf(item))
+    if (!found) return item
+
+    const words = t('Discussed on {day}', { day: formatDayBeside(found.day, day) })
+    const link: Element = {
+      type: 'element',
+      tagName: 'a',
+      properties: { href: discussionPathOf(found), className: ['notes-discussed'] },
+      children: [{ type: 'text', value: words }],
+    }
+    return { ...item, children: item.children.toSpliced(firstLineOf(item).length, 0, link) }
+  }
+
+  return { ...block, children: block.children.map((node) => (isElement(node) ? withLink(node) : node)) }
+}
+
+/** A list item's nodes above its question and notes. */
+function firstLineOf({ children }: Element): ElementContent[] {
+  const end = children.findIndex((node) => isElement(node) && /^(?:blockquote|[ou]l)$/.test(node.tagName))
+  return end < 0 ? children : children.slice(0, end)
+}
+
+function unreachedTitleOf(item: Element): string {
+  return blockTextOf({ ...item, children: firstLineOf(item) }).replace(votesSuffix, '')
+}

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { linksIn } from '#lib/markdown/wiki'
+import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
+import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
+import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
+import { aPaper, notesOn } from '#tests/support/mentions'
+import { statementsOf } from '#tests/support/statements'
+
+const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
+const unpublish = ({ id }: { id: string }) => db().notes.update({ where: { eventId: id }, data: { status: 'draft' } })
+const hideEvent = ({ id }: { id: string }) => db().event.update({ where: { id }, data: { status: 'draft' } })
+
+describe('what other meetings said', () => {
+  async function inApril(markdown: string) {
+    const { id } = await notesOn('2026-04-09', markdown)
+    return () => getOtherDiscussions(visitor, { id, day: '2026-04-09' }, treeOf(markdown))
+  }
+
+  it('is the nearest discussion on each side, with its first takeaway', async () => {
+    await notesOn('2026-01-08', '## Retry storms\n\nTakeaway: Too old.')
+    await notesOn(
+      '2026-03-12',
+      '## Queues\n\nTakeaway: Other.\n\n## Retry storm\n\n- Takeaway: Add **jitter**.\n- Takeaway: Two.',
+    )
+    await notesOn('2026-05-14', '## Retry storms, part 2\n\nNo takeaway.\n\n## Gossip protocols')
+
+    const read = await inApril('## Retry storms\n\n## Raft\n\n## Not reached\n\n- Gossip (2 votes)\n  > Why?')
+    const { earlier, later } = await read()
+
+    expect([...earlier]).toMatchObject([['Retry storms', { day: '2026-03-12', takeaway: 'Add jitter.' }]])
+    expect([...later.keys()].sort()).toEqual(['Gossip', 'Retry storms'])
+    expect(later.get('Retry storms')).toMatchObject({ title: 'Retry storms, part 2', takeaway: null })
+  })
+
+  it('never comes from a draft', async () => {
+    await unpublish(await notesOn('2026-03-12', '## Raft\n\nTakeaway: Secret.'))
+    await hideEvent(await notesOn('2026-05-14', '## Raft\n\nTakeaway: Secret.'))
+
+    const read = await inApril('## Raft')
+    const { earlier, later } = await read()
+    expect([...earlier, ...later]).toEqual([])
+  })
+
+  it('takes four statements for thirty topics', async () => {
+    const markdown = Array.from({ length: 30 }, (_, at) => `## Shard ${1000 + at}\n\nTakeaway: ${at}`).join('\n\n')
+    await notesOn('2026-03-12', markdown)
+
+    const read = await inApril(markdown)
+    expect((await read()).earlier.get('Shard 1029')?.takeaway).toBe('29')
+    expect(await statementsOf(read)).toBe(4)
+  })
+})
+
+it('leads from a meeting to the nearest ones with public notes, also to one that starts at the same time', async () => {
+  const first = await notesOn('2026-01-08', 'Words')
+  await unpublish(await notesOn('2026-02-12', 'Words'))
+  await hideEvent(await notesOn('2026-03-12', 'Words'))
+  const april = await notesOn('2026-04-09', 'Words')
+  const parallel = await notesOn('2026-04-10', 'Words')
+  await db().event.update({ where: { id: parallel.id }, data: { startsAt: new Date('2026-04-09T18:00Z') } })
+
+  const inOrder = [first, ...[april, parallel].sort((one, other) => (one.id < other.id ? 1 : -1))]
+  for (const [at, { id }] of inOrder.entries()) {
+    const { previous, next } = await getNeighborMeetings(visitor, id)
+    expect([previous?.slug, next?.slug]).toEqual([inOrder[at - 1]?.slug, inOrder[at + 1]?.slug])
+  }
+})
+
+it('keeps a link to a resource as it was written, and adds one to its entry', async () => {
+  const url = 'https://example.org/tail'
+  await aPaper('Tail', url)
+
+  const tree = treeOf(`[This](${url}#end), [that](https://example.org/other) and [ours](/resources/item/tail)`)
+  const links = linksIn(await addLinksToLibraryEntries(visitor, tree))
+
+  expect(links.map(({ properties }) => [properties.href, properties.ariaLabel])).toEqual([
+    [`${url}#end`, undefined],
+    ['/resources/item/tail', 'In our library: Tail'],
+    ['https://example.org/other', undefined],
+    ['/resources/item/tail', undefined],
+  ])
+})
