@@ -4,7 +4,7 @@ import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { insertion, rowsOf } from '#tests/support/rows'
-import { signInByApi } from '#tests/support/site'
+import { signInByApi, signInByMail } from '#tests/support/site'
 
 const id = newId()
 const url = `https://example.org/${id}`
@@ -97,3 +97,21 @@ for (const javaScriptEnabled of [true, false])
       await expect(page.getByRole('region', { name: /^Preview/ })).toHaveText(published ?? '')
     })
   })
+
+test('a note-taker shows their name on the page of a past meeting, and stays there', async ({ page, request }) => {
+  const times = { startsAt: new Date('2022-06-10T01:00Z'), endsAt: new Date('2022-06-10T02:00Z') }
+  const event = await aMeeting('Roles', { date: '2022-06-09', ...times })
+  await signInByApi(request, 'organizer')
+  for (const data of [{ action: 'begin' }, { action: 'publish', revision: 0, markdown: 'We talked.' }])
+    await expect(await request.post(`/api/organize/events/${event.id}/notes`, { data })).toBeOK()
+
+  const email = `${newId()}@example.org`
+  await signInByMail(page.request, email, 'Noor Haddad')
+  const addRole = `INSERT INTO "EventRole" ("eventId", "personId", "role") SELECT $1, "id", 'note-taker' FROM "Person" WHERE "email" = $2`
+  await rowsOf(await siteDatabase(), addRole, [event.id, email])
+
+  await page.goto(`/events/${event.slug}#roles`)
+  await page.getByRole('button', { name: 'Show my name' }).click()
+  await expect(page.locator('#roles')).toContainText('Noor Haddad')
+  await expect(page).toHaveURL(`/notes/${event.slug}#roles`)
+})

@@ -11,11 +11,8 @@ import { t, tIn } from '#lib/translation/t'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
-/** `page` is the page that shows the roles, and that their buttons return to. */
-type EventWithRoles = { id: string; slug: string; page: 'event' | 'notes' }
-
 type RoleListProps = {
-  event: EventWithRoles
+  event: { id: string; slug: string }
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
   actions: RoleActions | null
@@ -72,10 +69,9 @@ const roleNamesInParentheses = perLanguage(() => ({
 
 const formClass = 'grid justify-items-start gap-3'
 
-const hiddenFieldsOf = (event: EventWithRoles, { role }: RoleView) => ({
+const hiddenFieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
   eventId: event.id,
   slug: event.slug,
-  page: event.page,
   role,
 })
 
@@ -95,7 +91,7 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
 }
 
 type OwnRoleControlsProps = {
-  event: EventWithRoles
+  event: { id: string; slug: string }
   view: RoleView
   mine: NonNullable<RoleView['mine']>
   actions: RoleActions

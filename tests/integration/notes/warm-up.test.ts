@@ -63,10 +63,10 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   expect(await shown()).toMatchObject([highlights, { photo, topic: 'Clocks', topics: 2 }])
   expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
-  expect(await shown()).toEqual([null, null, null])
+  expect(await shown()).toEqual([null, null])
   await db().event.update({ where: { id: last.id }, data: { status: 'published' } })
   valued(await unpublishNotes(olga, last.id, null))
-  expect(await shown()).toEqual([null, null, null])
+  expect(await shown()).toEqual([null, null])
 })
 
 it('takes as last time the latest event that was held, and prefers the same series', async () => {

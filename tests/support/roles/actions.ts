@@ -18,6 +18,7 @@ const typing: Sent = ({ event: { id }, unknown }) => {
   return { textKind: 'notes', textId: id, formId: unknown, revision: '0', markdown: 'Words.', typed: 'Wor' }
 }
 const event: Sent = ({ event: { id } }) => ({ id })
+const withoutRole = `sign-in-first sign-in-first ${'no-such-role '.repeat(5)}`
 const speaker: Sent = ({ event: { id, slug } }) => ({ eventId: id, slug, role: 'speaker' })
 const details: Sent = ({ event: { title } }) => ({
   title,
@@ -85,10 +86,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   '(site)/events/[slug]/actions.ts claim': { cells: signedIn, send: speaker },
   '(site)/events/[slug]/actions.ts giveBack': { cells: signedIn, send: speaker },
-  '(site)/events/[slug]/actions.ts showName': {
-    cells: `sign-in-first sign-in-first ${'no-such-role '.repeat(5)}`,
-    send: speaker,
-  },
+  '(site)/events/[slug]/actions.ts showName': { cells: withoutRole, send: speaker },
+  '(site)/notes/[slug]/actions.ts claim': { cells: signedIn, send: speaker },
+  '(site)/notes/[slug]/actions.ts giveBack': { cells: signedIn, send: speaker },
+  '(site)/notes/[slug]/actions.ts showName': { cells: withoutRole, send: speaker },
   '(site)/events/[slug]/actions.ts publishDraft': { cells: organizersOnly, send: ({ draft: { id } }) => ({ id }) },
   'organize/integrations/actions.ts makeToken': { cells: organizersOnly, send: () => ({ name: 'A row of roles' }) },
   'organize/integrations/actions.ts revokeToken': { cells: organizersOnly, send: ({ unknown }) => ({ id: unknown }) },

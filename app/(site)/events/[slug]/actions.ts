@@ -1,16 +1,14 @@
 'use server'
 
-import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { runRoleForm } from '#app/role-forms'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/edit/commands'
 import { setOwnRegularStatus } from '#lib/events/regulars/commands'
-import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
-import { eventRole } from '#lib/events/roles/schema'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { answers, nameChoiceFields, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
@@ -96,43 +94,17 @@ async function runRsvpCommand(
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : choice))
 }
 
-const RoleForm = z.object({
-  eventId: id,
-  slug: storedSlug,
-  role: eventRole,
-  named: z.enum(['on', 'off']).optional(),
-  /** The page that has the form. */
-  page: z.enum(['event', 'notes']).default('event'),
-})
-type RoleForm = z.output<typeof RoleForm>
-
 /** Claims a role at the event. */
 export async function claim(_before: FormState, form: FormData): Promise<FormState> {
-  return runEventRoleCommand(form, (actor, { eventId, role }) => volunteerForRole(actor, eventId, role))
+  return runRoleForm('claim', form, paths.event)
 }
 
 /** Gives up the member's role at the event. */
 export async function giveBack(_before: FormState, form: FormData): Promise<FormState> {
-  return runEventRoleCommand(form, (actor, { eventId, role }) => giveUpRole(actor, eventId, role))
+  return runRoleForm('giveBack', form, paths.event)
 }
 
 /** Shows or hides the member's name beside their role on the event's page. */
 export async function showName(_before: FormState, form: FormData): Promise<FormState> {
-  return runEventRoleCommand(form, (actor, { eventId, role, named }) =>
-    setOwnNameShownOnEvent(actor, eventId, role, named === 'on'),
-  )
-}
-
-async function runEventRoleCommand(
-  form: FormData,
-  command: (actor: Actor, input: RoleForm) => Promise<Result<null>>,
-): Promise<FormState> {
-  return runForm(form, RoleForm, {
-    command,
-    done: ({ slug, page }) => {
-      // The redirect below changes only the URL's hash, so refresh first, or the page would show old data.
-      refresh()
-      redirect(`${page === 'notes' ? paths.notes(slug) : paths.event(slug)}#roles`)
-    },
-  })
+  return runRoleForm('showName', form, paths.event)
 }

@@ -180,7 +180,7 @@ export function Roles({ page, viewer }: ViewerProps): ReactNode {
   return (
     <Section id="roles" title={roles.some(({ open }) => open > 0) ? t('Help out') : t('Who does what')}>
       <RoleList
-        event={{ id: page.event.id, slug: page.event.slug, page: 'event' }}
+        event={page.event}
         roles={roles}
         actions={viewer.mayTakeRoles ? { claim, giveBack, showName } : null}
         over={page.over}

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { claim, giveBack, showName } from '#app/(site)/events/[slug]/actions'
 import { boardLinkLabel } from '#components/events/board-link.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { EventDateTime } from '#components/events/event-date-time.tsx'
@@ -23,6 +22,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
+import { claim, giveBack, showName } from './actions.ts'
 import type { NotesPageData } from './load-notes-page.ts'
 
 // The parts of a meeting's page around its notes, from top to bottom.
@@ -145,7 +145,7 @@ export function Details({ page }: PageProp): ReactNode {
         <section id="roles">
           <h2 className="eyebrow mb-2">{t('Who does what')}</h2>
           <RoleList
-            event={{ id: event.id, slug: event.slug, page: 'notes' }}
+            event={event}
             roles={roles}
             actions={actor.kind === 'member' ? { claim, giveBack, showName } : null}
             over={isPast(event, new Date()) || event.status === 'cancelled'}

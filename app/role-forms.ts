@@ -1,0 +1,39 @@
+import { refresh } from 'next/cache'
+import { redirect } from 'next/navigation'
+import { z } from 'zod'
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/organize/form-state.ts'
+import type { Actor } from '#lib/auth/actor'
+import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
+import { eventRole } from '#lib/events/roles/schema'
+import type { Result } from '#lib/result'
+import { storedSlug } from '#lib/slugs'
+import { id } from '#lib/text'
+
+// The buttons of an event's roles, which are on its page and on that of its notes.
+
+const roleForm = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
+
+type RoleCommand = (actor: Actor, input: z.output<typeof roleForm>) => Promise<Result<null>>
+
+const commands = {
+  claim: (actor, { eventId, role }) => volunteerForRole(actor, eventId, role),
+  giveBack: (actor, { eventId, role }) => giveUpRole(actor, eventId, role),
+  showName: (actor, { eventId, role, named }) => setOwnNameShownOnEvent(actor, eventId, role, named === 'on'),
+} satisfies Record<string, RoleCommand>
+
+/** Does what a button says, then returns to the roles on the page at `pathOf(slug)`. */
+export function runRoleForm(
+  button: keyof typeof commands,
+  form: FormData,
+  pathOf: (slug: string) => string,
+): Promise<FormState> {
+  return runForm(form, roleForm, {
+    command: commands[button],
+    done: ({ slug }) => {
+      // The redirect below changes only the URL's hash, so refresh first, or the page would show old data.
+      refresh()
+      redirect(`${pathOf(slug)}#roles`)
+    },
+  })
+}
