@@ -12,7 +12,6 @@ import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getToDos, getTopicToDos } from '#lib/events/organize/organizer-to-dos'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/pages/queries'
@@ -79,9 +78,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
             </EventOverviewCard>
           ) : (
             <Card className="mb-5">
-              <EmptyState className="py-4">
-                {t('No event is coming up. Once you publish one, its numbers show here.')}
-              </EmptyState>
+              <p className="text-muted">{t('No event is coming up. Once you publish one, its numbers show here.')}</p>
             </Card>
           )}
           <ToDoList problems={problems} toDos={[...toDos, ...topicToDos]} suggestions={suggestions}>

@@ -4,10 +4,9 @@ import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
 import { t, tIn } from '#lib/translation/t'
@@ -23,7 +22,9 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
       })}
       showCaption
       empty={
-        <EmptyState>{t('No emails have failed. We’ll list the ones we can’t deliver, with the reason.')}</EmptyState>
+        <p className="text-muted">
+          {t('No emails have failed. We’ll list the ones we can’t deliver, with the reason.')}
+        </p>
       }
       columns={[
         { label: t('Email') },
@@ -44,8 +45,11 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
           mail.failedAt ? <Timestamp key="when" at={mail.failedAt} zone={zone} /> : null,
           <span key="reason" className="wrap-anywhere">
             {mail.lastError ?? t('No reason given.')}
+            {mail.mayResend ? null : (
+              <CellNote>{t('Sign-in emails aren’t resent. People ask for a new one.')}</CellNote>
+            )}
           </span>,
-          <ResendButton key="again" mail={mail} again={again} />,
+          mail.mayResend ? <ResendButton key="again" mail={mail} again={again} /> : null,
         ],
       }))}
     />
@@ -70,12 +74,6 @@ export function ResendAllButton({ count, action }: { count: number; action: Form
 }
 
 function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }): ReactNode {
-  if (!mail.mayResend)
-    return (
-      <span className="block max-w-[12rem] text-fine text-muted">
-        {t('Sign-in emails aren’t resent. People ask for a new one.')}
-      </span>
-    )
   return (
     <SingleButtonForm action={again} fields={{ mailId: mail.id }} className="grid justify-items-start gap-2">
       <SubmitButton variant="secondary" size="small">

@@ -3,9 +3,11 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { OnPhone, Table } from '#components/ui/table.tsx'
+import { formatTimestamp } from '#lib/date-format'
 import type { SuppressedRecipient } from '#lib/mail/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/wording'
 
 type Props = { addresses: readonly SuppressedRecipient[]; zone: string; allow: FormAction }
 
@@ -32,7 +34,9 @@ export function SuppressedAddressList({ addresses, zone, allow }: Props): ReactN
             <span key="address" className="wrap-anywhere">
               {email}
             </span>,
-            <Timestamp key="since" at={createdAt} zone={zone} />,
+            <OnPhone key="since" words={withLabel(t('Since'), formatTimestamp(createdAt, zone, null))}>
+              <Timestamp at={createdAt} zone={zone} />
+            </OnPhone>,
             <span key="reason" className="wrap-anywhere">
               {reason}
             </span>,

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -18,7 +17,9 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
       caption={caption}
       showCaption
       empty={
-        <EmptyState>{of ? t('No entries like this in the past year.') : t('No entries in the past year.')}</EmptyState>
+        <p className="text-muted">
+          {of ? t('No entries like this in the past year.') : t('No entries in the past year.')}
+        </p>
       }
       columns={[
         { label: t('When') },

@@ -1,15 +1,23 @@
 import type { ReactNode } from 'react'
+import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { SubscriptionOrigin } from '#components/people/subscriptions/subscription-details.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { formatTimestamp } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { type ListedPerson, type PeopleFilter, type PeopleQuery, showsSubscriptions } from '#lib/people/manage/view'
+import {
+  type ListedPerson,
+  type PeopleFilter,
+  type PeopleQuery,
+  type PeopleSort,
+  showsSubscriptions,
+} from '#lib/people/manage/view'
 import { t, tIn } from '#lib/translation/t'
+import { formatNumber, withLabel } from '#lib/wording'
 
 type Props = {
   people: readonly ListedPerson[]
@@ -31,19 +39,23 @@ const emptyTexts = perLanguage(
 )
 
 /** The table of members and subscribers. Each name links to that person's page. */
-export function PeopleTable({ people, caption, listQuery: { search, show }, self, zone }: Props): ReactNode {
+export function PeopleTable({ people, caption, listQuery, self, zone }: Props): ReactNode {
+  const { search, show } = listQuery
   const subscriptions = showsSubscriptions(show)
   return (
     <Table
       caption={caption}
-      showCaption={people.length > 0}
+      showCaption
+      aside={<PeopleSortMenu listQuery={listQuery} />}
       middle
-      empty={<EmptyState>{search ? t('No one with that name, email address or tag.') : emptyTexts()[show]}</EmptyState>}
+      empty={
+        <p className="text-muted">{search ? t('No one with that name, email address or tag.') : emptyTexts()[show]}</p>
+      }
       columns={[
         { label: t('Name') },
         { label: t('Email') },
         { label: subscriptions ? tIn('on which page', 'Signed up on') : t('Role') },
-        { label: show === 'unsubscribed' ? t('Ended') : t('Since') },
+        show === 'unsubscribed' ? { label: t('Ended') } : { label: t('Came'), end: true },
       ]}
       rows={people.map((person) => ({
         key: person.id,
@@ -53,23 +65,27 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
               <bdi>{person.name || t('No name yet')}</bdi>
             </TextLink>
             {person.id === self ? <span className="font-normal text-muted"> {t('(you)')}</span> : null}
-            {person.nameHidden ? (
-              <span className="block font-normal text-fine text-muted">{t('Hidden from others')}</span>
-            ) : null}
-            {person.tags.length > 0 ? (
-              <span className="block font-normal text-fine text-muted">{person.tags.join(', ')}</span>
-            ) : null}
+            {person.nameHidden ? <CellNote>{t('Hidden from others')}</CellNote> : null}
+            {person.tags.length > 0 ? <CellNote>{person.tags.join(', ')}</CellNote> : null}
           </WithAvatar>,
-          <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
+          <span key="email" className="wrap-anywhere sm:inline-block md:min-w-[12rem]">
             {person.email}
-            {person.undeliverable ? <span className="block text-fine text-muted">{t('Email bounced')}</span> : null}
+            {person.undeliverable ? <CellNote>{t('Email bounced')}</CellNote> : null}
           </span>,
           subscriptions ? (
-            <SubscriptionOrigin key="origin" source={person.source} importedFrom={person.importedFrom} />
+            <OnPhone key="origin" words={null}>
+              <SubscriptionOrigin source={person.source} importedFrom={person.importedFrom} />
+            </OnPhone>
           ) : (
             <Role key="role" person={person} />
           ),
-          <Timestamp key="since" at={person.since} zone={zone} hours={false} />,
+          show === 'unsubscribed' ? (
+            <OnPhone key="ended" words={withLabel(t('Ended'), formatTimestamp(person.since, zone, null))}>
+              <Timestamp at={person.since} zone={zone} hours={false} />
+            </OnPhone>
+          ) : (
+            <Came key="came" count={person.came} />
+          ),
         ],
       }))}
     />
@@ -78,6 +94,29 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
 
 function Role({ person: { role, subscribed } }: { person: ListedPerson }): ReactNode {
   if (role === 'organizer') return <Badge>{t('Organizer')}</Badge>
-  if (role === 'member') return <span className="text-muted">{subscribed ? t('Member, subscriber') : t('Member')}</span>
-  return <span className="text-muted">{subscribed ? t('Subscriber') : t('Former subscriber')}</span>
+  if (role === 'subscriber' && !subscribed) return <span className="text-muted">{t('Former subscriber')}</span>
+
+  const member = subscribed ? t('Member, subscriber') : t('Member')
+  return (
+    <OnPhone words={null}>
+      <span className="text-muted">{role === 'member' ? member : t('Subscriber')}</span>
+    </OnPhone>
+  )
+}
+
+function Came({ count }: { count: number }): ReactNode {
+  return (
+    <OnPhone words={count > 0 ? t('{count, plural, one {Came once} other {Came # times}}', { count }) : null}>
+      <span className={count > 0 ? undefined : 'text-muted'}>{formatNumber(count)}</span>
+    </OnPhone>
+  )
+}
+
+function PeopleSortMenu({ listQuery: { search: q, show, sort } }: { listQuery: PeopleQuery }): ReactNode {
+  const order = (label: string, each?: PeopleSort) => ({
+    label,
+    href: paths.organizePeople({ q, show: show === 'everybody' ? '' : show, sort: each }),
+    current: each === sort,
+  })
+  return <SortMenu orders={[order(t('By name')), order(t('Newest first'), 'newest'), order(t('Came most'), 'came')]} />
 }

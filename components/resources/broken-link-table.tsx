@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { perLanguage } from '#lib/language'
@@ -33,7 +32,7 @@ export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): Re
       caption={t('Broken links')}
       columns={[{ label: t('Link') }, { label: t('Fix it in') }]}
       rows={rows}
-      empty={<EmptyState>{t('No broken links in published notes, pages, events, or site texts.')}</EmptyState>}
+      empty={<p className="text-muted">{t('No broken links in published notes, pages, events, or site texts.')}</p>}
     />
   )
 }

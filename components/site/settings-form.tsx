@@ -17,6 +17,7 @@ import { t } from '#lib/translation/t'
 import { AccentColorField } from './accent-color-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { LanguageField } from './language-field.tsx'
+import { LogoField } from './logo-field.tsx'
 import { hourCycleLabel, settingsCheckboxNames } from './settings-form-values.ts'
 
 const scope = 'site'
@@ -61,10 +62,11 @@ type Props = {
   action: FormAction
   values: FormValues
   zones: readonly Suggestion[]
+  logoVersion: number | null
 }
 
-/** The form for the site’s settings, except the logo. Keeps its values after an error. */
-export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
+/** The form for the site’s settings. Keeps its values after an error. */
+export function SettingsForm({ who, action, values, zones, logoVersion }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
@@ -114,7 +116,10 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
         placeholder={values.name}
         hint={t('Shown on every event.')}
       />
-      <AccentColorField {...field('accent')} />
+      <div className="grid items-start gap-6 sm:grid-cols-2">
+        <LogoField scope={scope} version={logoVersion} failure={failure} isRemoved={typed.logoRemoved === 'on'} />
+        <AccentColorField {...field('accent')} />
+      </div>
       <div className="border-line border-t">
         <CollapsibleFields
           title={t('Contact and times')}

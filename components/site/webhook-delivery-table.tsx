@@ -4,7 +4,7 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, Table } from '#components/ui/table.tsx'
 import { perLanguage } from '#lib/language'
 import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#lib/site/webhooks/view'
 import { t, tIn } from '#lib/translation/t'
@@ -22,35 +22,40 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
     <Table
       caption={t('Latest messages')}
       showCaption
-      columns={[{ label: t('Message') }, { label: tIn('recipient', 'To') }, { label: t('Result') }]}
+      columns={[
+        { label: t('Message') },
+        { label: tIn('recipient', 'To') },
+        { label: t('Result') },
+        { label: t('Send again'), hideLabel: true },
+      ]}
       rows={deliveries.map(({ id, url, kind, createdAt, tries, state, lastError }) => ({
         key: id,
         cells: [
           <span key="kind">
             <span className="font-semibold">{webhookKindLabel(kind)}</span>
-            <span className="block text-fine text-muted">
+            <CellNote>
               <Timestamp at={createdAt} zone={zone} />
-            </span>
+            </CellNote>
           </span>,
           <span key="to" className="wrap-anywhere">
             {truncateWebhookUrl(url)}
           </span>,
-          <div key="result" className="grid justify-items-start gap-2">
+          <span key="result">
             {states()[state]}
             {lastError ? (
-              <span dir="auto" className="text-fine wrap-anywhere">
-                {lastError}
+              <CellNote>
+                <bdi>{lastError}</bdi>
                 {tries > 1 ? ` ${t('{tries, plural, one {Tried once.} other {Tried # times.}}', { tries })}` : null}
-              </span>
+              </CellNote>
             ) : null}
-            {state === 'failed' ? (
-              <SingleButtonForm action={resend} fields={{ id }}>
-                <SubmitButton variant="secondary" size="small">
-                  {t('Send again')}
-                </SubmitButton>
-              </SingleButtonForm>
-            ) : null}
-          </div>,
+          </span>,
+          state === 'failed' ? (
+            <SingleButtonForm key="resend" action={resend} fields={{ id }}>
+              <SubmitButton variant="secondary" size="small">
+                {t('Send again')}
+              </SubmitButton>
+            </SingleButtonForm>
+          ) : null,
         ],
       }))}
     />

@@ -1,6 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { type Successor, suggestHostAndContact } from '#lib/people/manage/rules-handover'
@@ -41,12 +42,14 @@ export async function getSignInRequest(
     : null
 }
 
-export async function getPeople(
+/** `visitCounts` is SQL for rows of `personId` and `came`. It is passed in, since events are a later domain. */
+export async function getPeoplePage(
   actor: Actor,
-  query: PeopleQuery = { search: '', show: 'everybody', page: 1 },
+  query: PeopleQuery,
+  visitCounts: Prisma.Sql,
 ): Promise<Result<PeoplePage>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
-  return ok(await searchPeople(query))
+  return ok(await searchPeople(query, visitCounts))
 }
 
 /** A person's details, for organizers. Also finds blocked people. */

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { readDatabaseTime, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -30,8 +30,11 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
   return ok(texts as SiteTexts)
 }
 
+/** A logo from `prepareLogo`, or null to remove the logo. `seen` is the version that the form showed. */
+export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen?: number | undefined }
+
 /** Saves the settings, unless they were changed since `revision`. The board’s defaults apply only to new boards. */
-export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promise<Result<null>> {
+export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given
@@ -46,6 +49,10 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
         t('Someone else just saved the settings.'),
         t('Check the marked fields: saving again replaces theirs with yours.'),
       )
+
+    const logoSaved = logo ? await writeLogo(tx, actor, logo) : ok(null)
+    if (!logoSaved.ok) return logoSaved
+
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await switchDefaultTexts(tx, language)
     await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
@@ -59,26 +66,26 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
 /** Replaces the logo, unless it has changed since the version `seen`. Resize `bytes` with `prepareLogo` first. */
 export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, seen?: number): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  const type = checkPicture(bytes, 'logo')
-  if (!type.ok) return type
-  return transaction(async (tx) => {
-    if (seen !== undefined && seen !== (await store.lockLogo(tx))) return logoChanged()
-    const saved = await store.saveLogo(tx, { bytes, type: type.value }, await readDatabaseTime(tx))
-    if (!saved) return noSite()
-    await recordAuditEntry(tx, actor, { act: 'logo-saved', subject: 'site' })
-    return ok(null)
-  })
+  return transaction((tx) => writeLogo(tx, actor, { bytes, seen }))
 }
 
 /** Deletes the logo, unless it has changed since the version `seen`. Idempotent. */
 export async function removeLogo(actor: Actor, seen?: number): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  return transaction(async (tx) => {
-    const version = await store.lockLogo(tx)
-    if (version === 0) return ok(null)
-    if (seen !== undefined && seen !== version) return logoChanged()
-    await store.saveLogo(tx, null, await readDatabaseTime(tx))
-    await recordAuditEntry(tx, actor, { act: 'logo-removed', subject: 'site' })
-    return ok(null)
-  })
+  return transaction((tx) => writeLogo(tx, actor, { bytes: null, seen }))
+}
+
+async function writeLogo(tx: Tx, actor: Actor, { bytes, seen }: LogoChange): Promise<Result<null>> {
+  const type = bytes && checkPicture(bytes, 'logo')
+  if (type && !type.ok) return type
+
+  const version = await store.lockLogo(tx)
+  if (!bytes && version === 0) return ok(null)
+  if (seen !== undefined && seen !== version) return logoChanged()
+
+  const saved = await store.saveLogo(tx, bytes && type && { bytes, type: type.value }, await readDatabaseTime(tx))
+  if (!saved) return noSite()
+
+  await recordAuditEntry(tx, actor, { act: bytes ? 'logo-saved' : 'logo-removed', subject: 'site' })
+  return ok(null)
 }

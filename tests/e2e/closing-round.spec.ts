@@ -97,7 +97,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await expect(page.getByText('Share what you learned.')).toBeVisible()
     await expect(page.getByText('Live now')).toBeHidden()
     await page.goto(`/organize/events?q=${encodeURIComponent(title)}`)
-    await expect(page.getByRole('table', { name: 'Past events' })).toContainText('Published')
+    await expect(page.getByRole('table', { name: 'Past events' })).toContainText('Notes not published')
   })
 
   await test.step('the draft has the takeaways, and later ones are offered to its editor', async () => {

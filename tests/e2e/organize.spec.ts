@@ -24,6 +24,7 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await expect(nav.getByRole('link', { name: 'Guests' })).toHaveAttribute('aria-current', 'page')
   expect((await nav.boundingBox())?.height).toBeLessThan(100)
   await nav.getByRole('link', { name: 'People' }).click()
+  await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.getByRole('table').locator('.avatar').first()).toBeVisible()
 
   await page.goto('/organize?q=distributed')

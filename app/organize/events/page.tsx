@@ -52,7 +52,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         />
       ) : null}
       {filter && ahead.total + past.total === 0 ? (
-        <EmptyState>{t('Nothing found. Try fewer words, or different ones.')}</EmptyState>
+        <p className="text-muted">{t('Nothing found. Try fewer words, or different ones.')}</p>
       ) : null}
       {pastPage > 1 || (filter && ahead.total === 0) ? null : (
         <Section title={t('Upcoming')} aside={eventCountText(ahead.total)}>

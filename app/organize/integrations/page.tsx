@@ -41,7 +41,7 @@ export default async function IntegrationsPage({
             { link: <a href={paths.api.document()} className="text-link" /> },
           )}
         </p>
-        <div className="mb-10">
+        <div className="not-last:mb-10">
           <TokenForm action={makeToken} />
         </div>
         <TokenTable tokens={tokens.value} zone={zone} revoke={revokeToken} />
@@ -52,7 +52,7 @@ export default async function IntegrationsPage({
             'Post news to Slack, Discord, Mattermost, or Teams, or tell a program of your own, as soon as something happens here.',
           )}
         </p>
-        <div className="mb-10">
+        <div className="not-last:mb-10">
           <WebhookForm key={webhooks.length} action={addHook} />
         </div>
         {webhooks.length > 0 ? <WebhookList webhooks={webhooks} test={testHook} remove={removeHook} /> : null}

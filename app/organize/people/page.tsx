@@ -11,6 +11,7 @@ import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfi
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { getPeople } from '#lib/events/organize/queries-people'
 import { paths } from '#lib/paths'
 import { peopleQuery } from '#lib/people/manage/schema'
 import {
@@ -19,7 +20,6 @@ import {
   type PeopleQuery,
   showsSubscriptions,
 } from '#lib/people/manage/view'
-import { getPeople } from '#lib/people/queries'
 import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { typedSearchText } from '#lib/text'
@@ -37,7 +37,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const people = await getPeople(actor, listQuery)
   if (!people.ok) return refusedPage(people.failure)
   const { timeZone } = await currentSite()
-  const { counts, found, unconfirmed, page, pages } = people.value
+  const { counts, unconfirmed, page, pages } = people.value
   return (
     <Page className="group/organize">
       <OrganizeNav active="people" />
@@ -66,11 +66,6 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         <UnconfirmedSubscribers asked={await getUnconfirmedImportedPeople(actor, q)} fromForms={q ? 0 : unconfirmed} />
       ) : null}
       <p className="mb-4 flex flex-wrap gap-x-5 gap-y-2 text-fine empty:hidden">
-        {found > 1 ? (
-          <TextLink className="touch" href={paths.organizePeople({ q, show, sort: sort ? undefined : 'newest' })}>
-            {sort ? t('Sort by name') : t('Sort by newest')}
-          </TextLink>
-        ) : null}
         {show === 'subscribers' && counts.subscribers > 0 ? (
           <TextLink className="touch" href={paths.organizeMessages(null)}>
             {t('Write to subscribers')}

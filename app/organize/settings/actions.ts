@@ -9,7 +9,8 @@ import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { siteReminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
-import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
+import { ok, type Result } from '#lib/result'
+import { type LogoChange, removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { readUploadedPicture } from '#lib/site/pictures/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { prepareLogo } from '#lib/site/queries-logo'
@@ -22,9 +23,24 @@ function redirectAfterSettingsChange(what: string): never {
   redirect(`${paths.organizeSettings()}?done=${what}&at=${Date.now()}`)
 }
 
+/** What the form does to the logo, if anything. A new picture wins over “Remove logo”. */
+async function readLogoChange(form: FormData): Promise<Result<LogoChange | undefined>> {
+  const { logoSeen, logoRemoved } = formValues(form)
+  const seen = logoSeen === undefined ? undefined : Number(logoSeen)
+
+  const bytes = await readUploadedPicture(form, 'logo')
+  if (bytes.length === 0) return ok(logoRemoved === 'on' ? { bytes: null, seen } : undefined)
+
+  const logo = await runActionWithFile((actor) => prepareLogo(actor, bytes))
+  return logo.ok ? ok({ bytes: logo.value, seen }) : logo
+}
+
 export async function saveSettings(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, siteSettings, {
-    command: saveSiteSettings,
+    command: async (actor, settings) => {
+      const logo = await readLogoChange(form)
+      return logo.ok ? saveSiteSettings(actor, settings, logo.value) : logo
+    },
     done: () => redirectAfterSettingsChange('saved'),
     stale: async (actor, _input, values) => {
       const theirs = settingsFormValuesOf(await getSite(actor), await getSiteTexts(actor))
@@ -38,6 +54,7 @@ function logoVersionInForm(form: FormData): number | undefined {
   return seen === undefined ? undefined : Number(seen)
 }
 
+/** This and `takeLogoAway` serve forms that were opened before an upgrade, when the logo had a form of its own. */
 export async function changeLogo(_before: FormState, form: FormData): Promise<FormState> {
   const bytes = await readUploadedPicture(form, 'logo')
   const saved = await runActionWithFile(async (actor) => {

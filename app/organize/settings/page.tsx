@@ -6,8 +6,7 @@ import { ReminderSwitches } from '#components/events/messages/reminder-switches.
 import { ExportSection } from '#components/export/export-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
-import { LogoForm } from '#components/site/logo-form.tsx'
+import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsFormValuesOf } from '#components/site/settings-form-values.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
@@ -22,7 +21,7 @@ import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
 import { getSiteTexts } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { changeLogo, remind, saveSettings, takeLogoAway } from './actions.ts'
+import { remind, saveSettings } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: site settings'), robots: { index: false } })
 
@@ -53,26 +52,22 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         action={saveSettings}
         values={settingsFormValuesOf(site, texts)}
         zones={zoneOptions()}
+        logoVersion={site.logoVersion}
       />
-      <div className="mt-10 max-w-[46rem] border-line border-t">
-        <LogoForm
-          key={`logo-${since}`}
-          version={site.logoVersion}
-          save={changeLogo}
-          remove={takeLogoAway}
-          open={done === 'logo'}
-        />
-        <CollapsibleFields
-          title={t('Automatic emails')}
-          summary={t('Reminders and the thank-you')}
-          open={done === 'reminder'}
-        >
-          <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
-        </CollapsibleFields>
-        <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />
-        <BackupSection {...backups} zone={site.timeZone} />
-        <ExportSection />
-      </div>
+      <Section title={t('Emails, embeds, and backups')} className="max-w-[46rem] pt-6">
+        <div className="border-line border-b">
+          <CollapsibleFields
+            title={t('Automatic emails')}
+            summary={t('Reminders and the thank-you')}
+            open={done === 'reminder'}
+          >
+            <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
+          </CollapsibleFields>
+          <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />
+          <BackupSection {...backups} zone={site.timeZone} />
+          <ExportSection />
+        </div>
+      </Section>
     </Page>
   )
 }

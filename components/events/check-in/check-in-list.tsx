@@ -1,7 +1,6 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { type CheckInListView, checkInDetails, checkInSummary, searchCheckInList } from '#lib/events/check-in/view'
 import { t } from '#lib/translation/t'
@@ -55,7 +54,7 @@ export function CheckInList({ eventId, list, past, opens, isOrganizer }: CheckIn
           undo={(personId) => setCheckedIn({ personId, came: false })}
         />
       ) : null}
-      {shown.length === 0 ? <EmptyState>{t('No RSVPs yet.')}</EmptyState> : null}
+      {shown.length === 0 ? <p className="text-muted">{t('No RSVPs yet.')}</p> : null}
       {shown.length > 0 && found.length === 0 ? (
         <p className="text-muted">{t('No guest found. Try a part of the name.')}</p>
       ) : null}

@@ -4,15 +4,16 @@ import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import {
   type GuestListFilter,
   type GuestListOptions,
-  type GuestSort,
   type GuestsPage,
   guestListFilters,
-  guestSorts,
   guestStateLabels,
+  type InviteeFilter,
+  inviteeFilters,
 } from '#lib/events/guests/view'
-import { perLanguage } from '#lib/language'
+import type { InviteeCounts } from '#lib/events/invitations/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { answerLabel } from './invitee-table.tsx'
 
 const filterLabels = (past: boolean): Record<GuestListFilter, string> => ({
   ...guestStateLabels(),
@@ -23,61 +24,67 @@ const filterLabels = (past: boolean): Record<GuestListFilter, string> => ({
   absent: past ? t('No-shows') : t('Not here yet'),
 })
 const alwaysShownFilters: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
-const sortLabels = perLanguage(
-  (): Record<GuestSort, string> => ({ order: t('By status'), name: t('By name'), latest: t('Latest first') }),
-)
 
-/** Searches, filters and sorts the guest list. Plain forms and links, which work without JavaScript. */
-export function GuestFilter({
-  eventId,
-  listQuery: { search: q, show, sort },
-  typed,
-  found: { similar, counts },
-  past,
-  addresses,
-}: {
+type Props = {
   eventId: string
   listQuery: GuestListOptions
   /** The whole text of the search field. */
   typed: string
   found: GuestsPage
+  /** Null if the viewer may not see who was invited, or the event is over. */
+  inviteeCounts: InviteeCounts | null
+  /** If set, it replaces `listQuery.show`. */
+  inviteeFilter: InviteeFilter | undefined
   past: boolean
   /** Whether the viewer sees email addresses. */
   addresses: boolean
-}): ReactNode {
-  const words = filterLabels(past)
+}
+
+/** Searches and filters the guest list. Plain forms and links, which work without JavaScript. */
+export function GuestFilter({
+  eventId,
+  listQuery,
+  typed,
+  found: { similar, counts },
+  inviteeCounts,
+  inviteeFilter,
+  past,
+  addresses,
+}: Props): ReactNode {
+  const { search: q, sort } = listQuery
+  const show = inviteeFilter?.show ?? listQuery.show
   const otherFilters = { show: show === 'all' ? '' : show, sort: sort === 'order' ? '' : sort }
-  const href = (change: Partial<Record<'q' | 'show' | 'sort', string>>) =>
+  const href = (change: Partial<Record<'q' | 'show', string>>) =>
     paths.organizeGuests(eventId, { q, ...otherFilters, ...change })
+  const link = (each: string, label: string, count: number) => ({
+    label,
+    count,
+    href: href({ show: each === 'all' ? '' : each }),
+    current: each === show,
+  })
+
+  const ofRsvps = guestListFilters
+    .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
+    .map((each) => link(each, filterLabels(past)[each], counts[each]))
+
+  // “Can’t make it” includes the canceled RSVPs. If it has no one else, it would repeat their filter.
+  const listedAlready = { declined: counts.cancelled, unanswered: 0 }
+  const ofInvitees = inviteeFilters.flatMap(({ show: each, answer }) => {
+    const count = inviteeCounts?.[answer] ?? 0
+    return each === show || count > listedAlready[answer] ? [link(each, answerLabel(answer), count)] : []
+  })
+
   return (
     <>
       <ListSearchForm
         label={addresses ? t('Search by name or email address') : t('Search by name')}
         typed={typed}
-        filter={{ similar, problem: null }}
+        filter={{ similar: similar && !inviteeFilter, problem: null }}
         action={paths.organizeGuests(eventId)}
         otherFilters={Object.fromEntries(Object.entries(otherFilters).filter(([, value]) => value))}
         all={href({ q: '' })}
       />
-      <FilterLinks
-        label={t('Show')}
-        links={guestListFilters
-          .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
-          .map((each) => ({
-            label: words[each],
-            href: href({ show: each === 'all' ? '' : each }),
-            current: each === show,
-            count: counts[each],
-          }))}
-      />
-      <FilterLinks
-        label={t('Sort')}
-        links={guestSorts.map((each) => ({
-          label: sortLabels()[each],
-          href: href({ sort: each === 'order' ? '' : each }),
-          current: each === sort,
-        }))}
-      />
+      <FilterLinks label={t('Show')} links={[...ofRsvps, ...ofInvitees]} />
     </>
   )
 }

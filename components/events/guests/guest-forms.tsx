@@ -21,28 +21,31 @@ type AddGuestFormProps = {
 export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'guest' })
   return (
-    <form action={submit} className="grid max-w-[28rem] gap-4">
-      <ErrorSummary failure={failure} scope="guest" />
-      <input type="hidden" name="id" value={eventId} />
-      <TextInput {...field('name')} label={t('Name')} autoComplete="off" required />
-      <TextInput
-        {...field('email')}
-        type="email"
-        label={t('Email')}
-        hint={t('We’ll email them right away, with a link to cancel.')}
-        autoComplete="off"
-        required
-      />
-      {separate ? (
-        <Select key={typed.mode} scope="guest" name="mode" label={t('Joins')} defaultValue={typed.mode}>
-          <option value="in-person">{t('In person')}</option>
-          <option value="online">{t('Online')}</option>
-        </Select>
-      ) : null}
-      <div>
-        <SubmitButton variant="secondary">{t('Add guest')}</SubmitButton>
-      </div>
-    </form>
+    <details className="fold mb-2 sm:mb-4" open={Boolean(failure)} suppressHydrationWarning>
+      <summary>{t('Add a guest')}</summary>
+      <form action={submit} className="mt-2 mb-6 grid max-w-[28rem] gap-4">
+        <ErrorSummary failure={failure} scope="guest" />
+        <input type="hidden" name="id" value={eventId} />
+        <TextInput {...field('name')} label={t('Name')} autoComplete="off" required />
+        <TextInput
+          {...field('email')}
+          type="email"
+          label={t('Email')}
+          hint={t('We’ll email them right away, with a link to cancel.')}
+          autoComplete="off"
+          required
+        />
+        {separate ? (
+          <Select key={typed.mode} scope="guest" name="mode" label={t('Joins')} defaultValue={typed.mode}>
+            <option value="in-person">{t('In person')}</option>
+            <option value="online">{t('Online')}</option>
+          </Select>
+        ) : null}
+        <div>
+          <SubmitButton variant="secondary">{t('Add guest')}</SubmitButton>
+        </div>
+      </form>
+    </details>
   )
 }
 

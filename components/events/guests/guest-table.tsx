@@ -1,18 +1,20 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type GuestListOptions,
+  type GuestSort,
   type GuestsPage,
   guestDisplayName,
+  guestSorts,
   guestStateLabels,
   type ManagedGuest,
 } from '#lib/events/guests/view'
@@ -43,8 +45,9 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
     <Table
       caption={guestTableCaption(found, listQuery)}
       middle
-      showCaption={found.found > 0}
-      empty={<EmptyState>{q ? t('No guest found. Try a part of the name.') : t('No one here.')}</EmptyState>}
+      showCaption
+      aside={<GuestSortMenu eventId={eventId} listQuery={listQuery} />}
+      empty={<p className="text-muted">{q ? t('No guest found. Try a part of the name.') : t('No one here.')}</p>}
       columns={[
         { label: t('Name') },
         ...(addresses ? [{ label: t('Email') }] : []),
@@ -61,14 +64,16 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
             {numbered ? <span className="fact mr-3 text-muted">{found.before + at + 1}.</span> : null}
             <bdi>{guest.name || t('No name yet')}</bdi>
             {guest.answers.map(({ question, answer }) => (
-              <span key={question} dir="auto" className="block font-normal text-fine text-muted">
-                {question} {answer}
-              </span>
+              <CellNote key={question}>
+                <bdi>
+                  {question} {answer}
+                </bdi>
+              </CellNote>
             ))}
           </WithAvatar>,
           ...(addresses
             ? [
-                <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
+                <span key="email" className="wrap-anywhere sm:inline-block md:min-w-[12rem]">
                   {guest.email}
                 </span>,
               ]
@@ -82,10 +87,12 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
                 </span>,
               ]
             : []),
-          ...(hasPlusOnes ? [guest.plusOnes === 0 ? '' : peopleCountText(guest.plusOnes)] : []),
-          <Timestamp key="asked" at={guest.askedAt} zone={zone} />,
+          ...(hasPlusOnes ? [<PlusOnes key="brings" count={guest.plusOnes} />] : []),
+          <OnPhone key="asked" words={null}>
+            <Timestamp at={guest.askedAt} zone={zone} />
+          </OnPhone>,
           !isActiveRsvp(guest.state) ? null : (
-            <span key="change" className="flex flex-wrap items-center gap-3">
+            <span key="change" className="flex flex-wrap items-center gap-x-3 max-sm:justify-end">
               {seat && isOnWaitlist(guest.state) ? (
                 <SingleButtonForm action={seat} fields={{ id: eventId, personId: guest.id }}>
                   <SubmitButton variant="secondary" size="small">
@@ -112,6 +119,26 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
       }))}
     />
   )
+}
+
+function GuestSortMenu({
+  eventId,
+  listQuery: { search: q, show, sort },
+}: Pick<GuestTableProps, 'eventId' | 'listQuery'>): ReactNode {
+  const labels: Record<GuestSort, string> = { order: t('By status'), name: t('By name'), latest: t('Newest first') }
+  const orders = guestSorts.map((each) => ({
+    label: labels[each],
+    href: paths.organizeGuests(eventId, { q, show: show === 'all' ? '' : show, sort: each === 'order' ? '' : each }),
+    current: each === sort,
+  }))
+  return <SortMenu orders={orders} />
+}
+
+function PlusOnes({ count }: { count: number }): ReactNode {
+  if (count === 0) return null
+
+  const words = t('brings {count, plural, one {# person} other {# people}}', { count })
+  return <OnPhone words={words}>{peopleCountText(count)}</OnPhone>
 }
 
 type GuestStatusProps = {

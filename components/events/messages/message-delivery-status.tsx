@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { Pager } from '#components/organize/pager.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
@@ -38,7 +37,7 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
       </p>
       <Table
         caption={t('Recipients, failed ones first')}
-        empty={<EmptyState>{t('We keep delivery records for 30 days.')}</EmptyState>}
+        empty={<p className="text-muted">{t('We keep delivery records for 30 days.')}</p>}
         columns={[{ label: tIn('recipient', 'To') }, { label: t('Status') }, { label: t('Reason') }]}
         rows={rows.map((row) => ({
           key: row.id,

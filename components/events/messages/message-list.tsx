@@ -2,8 +2,7 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
@@ -26,13 +25,7 @@ export function MessageList({ eventId, timeZone, messages, nextId }: Props): Rea
       <ButtonLink href={paths.organizeMessage(eventId, nextId)}>{t('Write a message')}</ButtonLink>
       <Table
         caption={t('Messages, latest first')}
-        empty={
-          <EmptyState>
-            {eventId
-              ? t('Anything else to tell guests, the waitlist, or subscribers? Write them a message.')
-              : t('No messages yet.')}
-          </EmptyState>
-        }
+        empty={null}
         columns={[
           { label: t('Subject') },
           { label: t('Status') },
@@ -49,7 +42,12 @@ export function MessageList({ eventId, timeZone, messages, nextId }: Props): Rea
               {messageStateLabels()[state]}
             </Badge>,
             <Timestamp key="when" at={at} zone={timeZone} />,
-            mailed > 0 ? formatNumber(mailed) : '–',
+            <OnPhone
+              key="mailed"
+              words={mailed > 0 ? t('{count, plural, one {# email} other {# emails}}', { count: mailed }) : null}
+            >
+              {mailed > 0 ? formatNumber(mailed) : '–'}
+            </OnPhone>,
           ],
         }))}
       />

@@ -15,8 +15,14 @@ import { StatusBadge } from './status-badge.tsx'
 type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }
 
 export function EventStatusLine({ event, now, seats = true }: EventStatusLineProps): ReactNode {
-  const { status, startsAt, endsAt, overAt, startTime, timeZone, parties } = event
-  const state = { status, startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: startTime !== null }
+  const { status, startsAt, endsAt, overAt, startTime, timeZone, parties, hasNotes } = event
+  const state = {
+    status,
+    startsAt: startsAt.toISOString(),
+    overAt: overAt.toISOString(),
+    hasTime: startTime !== null,
+    hasNotes,
+  }
   const past = overAt <= now
   const toApprove = status === 'published' && !past ? countExpectedGuests(parties).toApprove : 0
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }

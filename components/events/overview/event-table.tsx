@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatTime, shortZoneName } from '#lib/date-format'
+import { formatTime, formatTimestamp, shortZoneName } from '#lib/date-format'
 import { seats } from '#lib/events/seats-and-waitlist/view'
-import { type EventView, modeLabel } from '#lib/events/view'
+import { type EventView, isPast, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -41,21 +41,23 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
         key: event.id,
         cells: [
           <EventName key="name" event={event}>
-            {modeLabel(event.mode)}
-            {event.place ? (
-              <>
-                , <bdi>{event.place}</bdi>
-              </>
-            ) : null}
+            <span className="block text-fine text-muted first-letter:uppercase max-sm:sr-only">
+              {modeLabel(event.mode)}
+              {event.place ? (
+                <>
+                  , <bdi>{event.place}</bdi>
+                </>
+              ) : null}
+            </span>
           </EventName>,
           <EventDateCell key="when" event={event} />,
           <span key="state">
             <StatusBadge event={event} now={now} />
             {event.status === 'published' && announced?.has(event.id) === false ? (
-              <span className="block text-fine text-muted">{t('Not announced')}</span>
+              <CellNote>{t('Not announced')}</CellNote>
             ) : null}
           </span>,
-          <RsvpCounts key="coming" event={event} toApprove={toApprove?.get(event.id) ?? 0} />,
+          <RsvpCounts key="coming" event={event} past={isPast(event, now)} toApprove={toApprove?.get(event.id) ?? 0} />,
           <EventQuickActionLink key="way" event={event} now={now} />,
         ],
       }))}
@@ -65,20 +67,20 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
 
 export function EventName({ event, children }: { event: EventView; children: ReactNode }): ReactNode {
   return (
-    <span className="flex items-center gap-3">
+    <span className="items-center gap-3 sm:flex">
       <EventCover
         event={event}
         shape="square"
         simple
         lazy
         decorative
-        className="w-11 flex-none [--cover-radius:0.5rem]"
+        className="w-11 flex-none [--cover-radius:0.5rem] max-sm:hidden"
       />
       <span className="min-w-0 wrap-anywhere">
         <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold">
           <bdi dir={directionOf(event.title)}>{event.title}</bdi>
         </TextLink>
-        <span className="block text-fine text-muted first-letter:uppercase">{children}</span>
+        {children}
       </span>
     </span>
   )
@@ -87,7 +89,7 @@ export function EventName({ event, children }: { event: EventView; children: Rea
 function EventDateCell({ event: { startsAt, timeZone, hasTime } }: { event: EventView }): ReactNode {
   const at = new Date(startsAt)
   return (
-    <span>
+    <OnPhone words={formatTimestamp(at, timeZone, null)}>
       <Timestamp at={at} zone={timeZone} hours={false} />
       <span className="block text-fine text-muted">
         {hasTime ? (
@@ -96,30 +98,38 @@ function EventDateCell({ event: { startsAt, timeZone, hasTime } }: { event: Even
           t('Time not recorded')
         )}
       </span>
-    </span>
+    </OnPhone>
   )
 }
 
-type RsvpCountsProps = { event: EventView; toApprove: number }
+type RsvpCountsProps = { event: EventView; past: boolean; toApprove: number }
 
-function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: RsvpCountsProps): ReactNode {
+function RsvpCounts({ event: { id, going, capacity, waiting }, past, toApprove }: RsvpCountsProps): ReactNode {
+  const words = past
+    ? t('{count, plural, one {# RSVP} other {# RSVPs}}', { count: going })
+    : t('{count, plural, one {# going} other {# going}}', { count: going })
+  const isWorthSaying = going + waiting + toApprove > 0
+
   return (
-    <span className="fact whitespace-nowrap">
-      {capacity === null
-        ? going
-        : going > capacity
-          ? `${going}, ${seats(capacity)}`
-          : t('{count} of {total}', { count: going, total: capacity })}
-      {waiting > 0 ? (
-        <span className="block text-muted">{t('{count} on the waitlist', { count: waiting })}</span>
-      ) : null}
+    <>
+      <OnPhone words={isWorthSaying ? words : null}>
+        <span className="fact whitespace-nowrap">{seatsTakenText(going, capacity)}</span>
+      </OnPhone>
+      {waiting > 0 ? <CellNote>{t('{count} on the waitlist', { count: waiting })}</CellNote> : null}
       {toApprove > 0 ? (
-        <TextLink href={paths.organizeGuests(id)} className="block py-1">
-          {t('{count} to approve', { count: toApprove })}
-        </TextLink>
+        <CellNote>
+          <TextLink href={paths.organizeGuests(id)} className="inline-block sm:py-1">
+            {t('{count} to approve', { count: toApprove })}
+          </TextLink>
+        </CellNote>
       ) : null}
-    </span>
+    </>
   )
+}
+
+function seatsTakenText(going: number, capacity: number | null): string {
+  if (capacity === null) return String(going)
+  return going > capacity ? `${going}, ${seats(capacity)}` : t('{count} of {total}', { count: going, total: capacity })
 }
 
 /** Links to the page that organizers most likely need now: Edit for a draft, Notes for a past event, else Board. */

@@ -2,17 +2,21 @@ import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import type { EventStatus } from '#lib/events/rules-status'
+import { isPast } from '#lib/events/view'
 import { t } from '#lib/translation/t'
 
 type Props = {
-  event: { status: EventStatus; startsAt: string; overAt: string; hasTime: boolean }
+  event: { status: EventStatus; startsAt: string; overAt: string; hasTime: boolean; hasNotes: boolean }
   now: Date
 }
 
-/** The status of an event: draft, published, live or canceled. Times are ISO strings. */
+/** The status of an event: draft, published, live or canceled. Once it is over, that of its notes. Times are ISO strings. */
 export function StatusBadge({ event, now }: Props): ReactNode {
   if (event.status === 'cancelled') return <Badge tone="no">{t('Canceled')}</Badge>
   if (event.status === 'draft') return <Badge>{t('Draft')}</Badge>
+  if (isPast(event, now))
+    return event.hasNotes ? <Badge tone="yes">{t('Notes published')}</Badge> : <Badge>{t('Notes not published')}</Badge>
+
   const live = isMeetingTime(event, now)
   return live ? <Badge tone="now">{t('Live now')}</Badge> : <Badge tone="yes">{t('Published')}</Badge>
 }

@@ -1,6 +1,7 @@
 import { ChevronRight } from 'lucide'
 import type { ReactNode } from 'react'
 import { acceptTopicsLabel, sendTopicsLabel } from '#components/events/messages/announcement-texts.ts'
+import { answerModeratorOfferLabel, findModeratorsLabel } from '#components/events/roles/moderation.tsx'
 import { FailedHealthChecks } from '#components/health/failed-health-checks.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -17,6 +18,8 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   ],
   publish: (_, id) => [t('Finish the draft'), paths.organizeEvent(id)],
   announce: (_, id) => [t('Invite subscribers'), paths.organizeAnnounce(id)],
+  'find-moderator': (count, id) => [findModeratorsLabel(count), paths.organizeModerators(id)],
+  'accept-moderator': (_, id) => [answerModeratorOfferLabel(), paths.organizeModerators(id)],
   notes: (_, id) => [t('Publish the notes'), paths.organizeNotes(id)],
   'send-notes': (count, id) => [
     t('Email the notes to {count, plural, one {# person} other {# people}}', { count }),

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { MIN_RATINGS } from '#lib/board/view/ratings'
 import { formatTimestamp } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import type { Turnout } from '#lib/notes/feedback/turnout'
 import { t } from '#lib/translation/t'
-import { formatRating } from '#lib/wording'
+import { formatRating, withLabel } from '#lib/wording'
 import { EventName } from './event-table.tsx'
 
 const barSegments = perLanguage(
@@ -73,18 +73,22 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
           key: event.id,
           cells: [
             <EventName key="name" event={event}>
-              {formatTimestamp(new Date(event.startsAt), event.timeZone, null)}
+              <CellNote>{formatTimestamp(new Date(event.startsAt), event.timeZone, null)}</CellNote>
             </EventName>,
             event.came ? <AttendanceBar key="bar" came={event.came} people={people} most={most} /> : null,
-            event.going || unknownCell(),
-            event.came ?? (
-              <span key="came" className="fact whitespace-nowrap text-muted">
-                {t('not counted')}
-              </span>
-            ),
-            people?.first ?? unknownCell(),
-            topics ?? unknownCell(),
-            rating === null ? unknownCell() : formatRating(rating),
+            <OnPhone key="seats" words={null}>
+              {event.going || unknownCell()}
+            </OnPhone>,
+            <CameCell key="came" count={event.came} />,
+            <OnPhone key="first" words={people?.first ? t('{count} first time', { count: people.first }) : null}>
+              {people?.first ?? unknownCell()}
+            </OnPhone>,
+            <OnPhone key="topics" words={null}>
+              {topics ?? unknownCell()}
+            </OnPhone>,
+            <OnPhone key="rating" words={rating === null ? null : withLabel(t('Rating'), formatRating(rating))}>
+              {rating === null ? unknownCell() : formatRating(rating)}
+            </OnPhone>,
           ],
         }))}
       />
@@ -109,6 +113,16 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
       </details>
     </Card>
   )
+}
+
+function CameCell({ count }: { count: number | null }): ReactNode {
+  if (count === null)
+    return (
+      <OnPhone words={null}>
+        <span className="fact whitespace-nowrap text-muted">{t('not counted')}</span>
+      </OnPhone>
+    )
+  return <OnPhone words={t('{count, plural, one {# came} other {# came}}', { count })}>{count}</OnPhone>
 }
 
 function AttendanceBar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {

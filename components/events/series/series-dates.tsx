@@ -1,14 +1,16 @@
 import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
+import { ModerationCell } from '#components/events/roles/moderation.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { formatSettingNames } from '#lib/events/recurrence/rules-inherited-settings'
+import type { Moderation } from '#lib/events/roles/view'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -16,12 +18,14 @@ import { t } from '#lib/translation/t'
 type SeriesDatesProps = {
   seriesId: string
   dates: readonly SeriesDate[]
+  /** Who moderates, by the id of the event. */
+  moderation: ReadonlyMap<string, Moderation>
   now: Date
   skip: FormAction
   restore: FormAction
 }
 
-export function SeriesDates({ seriesId, dates, now, skip, restore }: SeriesDatesProps): ReactNode {
+export function SeriesDates({ seriesId, dates, moderation, now, skip, restore }: SeriesDatesProps): ReactNode {
   return (
     <Table
       caption={t('Upcoming dates')}
@@ -31,32 +35,19 @@ export function SeriesDates({ seriesId, dates, now, skip, restore }: SeriesDates
       columns={[
         { label: t('When') },
         { label: t('Event') },
-        { label: t('Status'), className: 'lg:w-32' },
-        { label: t('Going'), end: true, className: 'lg:w-20' },
-        { label: t('Change'), hideLabel: true, end: true, className: 'lg:w-36' },
+        { label: t('Moderator') },
+        { label: t('Status') },
+        { label: t('Going'), end: true },
+        { label: t('Change'), hideLabel: true, end: true },
       ]}
       rows={dates.map((date) => ({
         key: date.date,
         cells: [
           <Timestamp key="when" at={date.startsAt} zone={date.timeZone} />,
           <EventTitleCell key="name" date={date} />,
-          date.event ? (
-            <StatusBadge
-              key="status"
-              event={{
-                ...date.event,
-                startsAt: date.startsAt.toISOString(),
-                overAt: date.event.endsAt.toISOString(),
-                hasTime: true,
-              }}
-              now={now}
-            />
-          ) : (
-            <Badge key="status" tone="no">
-              {t('Skipped')}
-            </Badge>
-          ),
-          date.event?.going ?? '',
+          <DateModerators key="moderators" date={date} moderation={moderation} />,
+          <DateStatus key="status" date={date} now={now} />,
+          <GoingCount key="going" date={date} />,
           <SkipOrRestoreDateButton key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
         ],
       }))}
@@ -74,23 +65,45 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
   if (!event) return <span className="text-muted">{t('No event')}</span>
   return (
     <span>
-      <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold wrap-anywhere">
+      <TextLink href={paths.organizeEvent(event.id)} className="title-link wrap-anywhere sm:font-semibold">
         <bdi>{event.title}</bdi>
       </TextLink>
       {event.unannounced ? (
-        <span className="block text-fine text-muted">
+        <CellNote>
           {event.invitesAt
             ? t('Not announced. Invitation due {day}.', { day: formatMonthAndDay(event.invitesAt, timeZone) })
             : t('Not announced')}
-        </span>
+        </CellNote>
       ) : null}
       {event.ownSettings.length > 0 ? (
-        <span className="block text-fine text-muted">
-          {t('Has its own {settings}', { settings: formatSettingNames(event.ownSettings) })}
-        </span>
+        <CellNote>{t('Has its own {settings}', { settings: formatSettingNames(event.ownSettings) })}</CellNote>
       ) : null}
     </span>
   )
+}
+
+function DateModerators({
+  date: { event },
+  moderation,
+}: { date: SeriesDate } & Pick<SeriesDatesProps, 'moderation'>): ReactNode {
+  const found = event && moderation.get(event.id)
+  return found ? <ModerationCell eventId={event.id} moderation={found} /> : null
+}
+
+function DateStatus({ date: { event, startsAt }, now }: { date: SeriesDate; now: Date }): ReactNode {
+  if (!event) return <Badge tone="no">{t('Skipped')}</Badge>
+
+  // A date is listed until it is over, which can be after its planned end.
+  const overAt = new Date(Math.max(+event.endsAt, +now + 1))
+  const times = { startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: true }
+  return <StatusBadge event={{ ...times, status: event.status, hasNotes: false }} now={now} />
+}
+
+function GoingCount({ date: { event } }: { date: SeriesDate }): ReactNode {
+  if (!event) return null
+
+  const words = t('{count, plural, one {# going} other {# going}}', { count: event.going })
+  return <OnPhone words={event.going > 0 ? words : null}>{event.going}</OnPhone>
 }
 
 function SkipOrRestoreDateButton({

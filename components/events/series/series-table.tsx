@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { formatMonthAndDay } from '#lib/date-format'
 import { describePattern } from '#lib/events/recurrence/rules'
 import { seriesName } from '#lib/events/recurrence/rules-titles'
 import type { SeriesView } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
+import { withLabel } from '#lib/wording'
 
 export function SeriesTable({ series }: { series: readonly SeriesView[] }): ReactNode {
   return (
@@ -21,8 +23,16 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
         key: one.id,
         cells: [
           <SeriesNameCell key="name" series={one} />,
-          one.next ? <Timestamp key="next" at={one.next} zone={one.timeZone} /> : t('No more dates'),
-          one.upcoming,
+          one.next ? (
+            <OnPhone key="next" words={withLabel(t('Next event'), formatMonthAndDay(one.next, one.timeZone))}>
+              <Timestamp at={one.next} zone={one.timeZone} />
+            </OnPhone>
+          ) : (
+            t('No more dates')
+          ),
+          <OnPhone key="upcoming" words={null}>
+            {one.upcoming}
+          </OnPhone>,
         ],
       }))}
     />
@@ -35,7 +45,7 @@ function SeriesNameCell({ series }: { series: SeriesView }): ReactNode {
       <TextLink href={paths.organizeSeries(series.id)} className="title-link font-semibold wrap-anywhere">
         <bdi>{seriesName(series.title)}</bdi>
       </TextLink>
-      <span className="block text-fine text-muted">{describePattern(series)}</span>
+      <CellNote>{describePattern(series)}</CellNote>
     </>
   )
 }

@@ -3,10 +3,11 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
+import { formatTimestamp } from '#lib/date-format'
 import type { TokenView } from '#lib/people/account/schema-access-tokens'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/wording'
 
 type Props = { tokens: readonly TokenView[]; zone: string; revoke: FormAction }
 
@@ -14,7 +15,7 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
   return (
     <Table
       caption={t('Access tokens')}
-      empty={<EmptyState>{t('No access tokens yet. Create one to let a program organize events.')}</EmptyState>}
+      empty={null}
       columns={[
         { label: t('Name') },
         { label: t('Created') },
@@ -28,10 +29,17 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
             {name}
           </span>,
           <span key="created">
-            <Timestamp at={createdAt} zone={zone} />
-            <span className="block text-fine text-muted wrap-anywhere">{t('by {name}', { name: owner })}</span>
+            <OnPhone words={withLabel(t('Created'), formatTimestamp(createdAt, zone, null))}>
+              <Timestamp at={createdAt} zone={zone} />
+            </OnPhone>
+            <CellNote>{t('by {name}', { name: owner })}</CellNote>
           </span>,
-          usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : t('Never'),
+          <OnPhone
+            key="used"
+            words={withLabel(t('Last used'), usedAt ? formatTimestamp(usedAt, zone, null) : t('Never'))}
+          >
+            {usedAt ? <Timestamp at={usedAt} zone={zone} /> : t('Never')}
+          </OnPhone>,
           <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
             <ConfirmButton
               variant="quiet"

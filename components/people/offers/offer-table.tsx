@@ -1,12 +1,13 @@
 import { Fragment, type ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
-import { Table } from '#components/ui/table.tsx'
+import { OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
 import { t, tIn } from '#lib/translation/t'
+import { cutAtWord } from '#lib/unicode'
 import { OfferKindLabel } from './offer-details.tsx'
 
 type Props = {
@@ -21,7 +22,7 @@ export function OfferTable({ caption, offers, zone, next }: Props): ReactNode {
   return (
     <Table
       caption={caption}
-      empty={<EmptyState>{t('Nothing here. People can offer help on the “Get involved” page.')}</EmptyState>}
+      empty={<p className="text-muted">{t('Nothing here. People can offer help on the “Get involved” page.')}</p>}
       columns={[
         { label: tIn('sender', 'From') },
         { label: t('What') },
@@ -36,16 +37,25 @@ export function OfferTable({ caption, offers, zone, next }: Props): ReactNode {
             <TextLink href={paths.organizeOffer(offer.id)} className="title-link font-semibold wrap-anywhere">
               <bdi>{offer.name}</bdi>
             </TextLink>
-            <span className="block text-fine wrap-anywhere text-muted">{offer.email}</span>
+            <span className="block text-fine wrap-anywhere text-muted max-sm:sr-only">{offer.email}</span>
           </span>,
           <OfferKindLabel key="what" kind={offer.kind} answers={offer.answers} />,
-          <bdi key="says" className="line-clamp-2 max-w-[24rem] wrap-anywhere">
-            {offerSummaryOf(offer.kind, offer.answers)}
-          </bdi>,
-          <Timestamp key="when" at={offer.confirmedAt} zone={zone} />,
+          <OfferSummary key="says" offer={offer} />,
+          <OnPhone key="when" words={formatMonthAndDay(offer.confirmedAt, zone)}>
+            <Timestamp at={offer.confirmedAt} zone={zone} />
+          </OnPhone>,
           <Fragment key="next">{next(offer)}</Fragment>,
         ],
       }))}
     />
+  )
+}
+
+function OfferSummary({ offer: { kind, answers } }: { offer: ListedOffer }): ReactNode {
+  const summary = offerSummaryOf(kind, answers)
+  return (
+    <OnPhone words={cutAtWord(summary, 40)}>
+      <bdi className="line-clamp-2 max-w-[24rem] wrap-anywhere">{summary}</bdi>
+    </OnPhone>
   )
 }

@@ -23,6 +23,11 @@ export const knownVisits: Prisma.Sql = Prisma.sql`(
 export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
   WHERE v."eventId" = r."eventId" AND v."personId" = r."personId")`
 
+/** SQL: rows of `personId` and `came`, the number of past events that they are known to have attended. */
+export const visitCounts: Prisma.Sql = Prisma.sql`(
+  SELECT v."personId", count(DISTINCT v."eventId")::int AS "came" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
+   WHERE event_is_published(e) AND e."overAt" <= now() GROUP BY v."personId")`
+
 /** SQL: whether anyone was checked in at event `e`. Only then are no-shows known. */
 export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" w WHERE w."eventId" = e."id")
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`

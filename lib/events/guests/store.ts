@@ -140,6 +140,8 @@ export type EventStats = {
   came: number | null
   /** Whether the event's board is closed, which can happen even before the event starts. */
   boardIsClosed: boolean
+  /** Whether its notes are published. */
+  hasNotes: boolean
 }
 
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
@@ -147,10 +149,11 @@ export async function readEventStats(eventId: string): Promise<EventStats> {
   const [stats] = await db().$queryRaw<EventStats[]>`
     ${prepared} SELECT ${attendanceCount} AS "came",
       EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id" AND b."stage" = 'closed') AS "boardIsClosed",
+      EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes",
       (SELECT coalesce(json_agg(party), '[]') FROM (
         SELECT ${guestStateSql('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
                count(*) AS "rsvps", count(*) + sum(r."plusOnes") AS "people"
           FROM "Rsvp" r WHERE r."eventId" = e."id" GROUP BY 1, 2) party) AS "parties"
       FROM "Event" e WHERE e."id" = ${eventId}::uuid`
-  return stats ?? { parties: [], came: null, boardIsClosed: false }
+  return stats ?? { parties: [], came: null, boardIsClosed: false, hasNotes: false }
 }

@@ -32,6 +32,13 @@ export const guestListFilters = [
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestListFilter = (typeof guestListFilters)[number]
 
+/** The filters for invited people, with the answer that each lists. The filter `declined` is for RSVPs. */
+export const inviteeFilters = [
+  { show: 'cant-make-it', answer: 'declined' },
+  { show: 'no-answer', answer: 'unanswered' },
+] as const
+export type InviteeFilter = (typeof inviteeFilters)[number]
+
 /** The ways to sort a guest list. `order`: seated guests, then waitlist, then cancellations. `latest`: newest first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]

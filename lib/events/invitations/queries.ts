@@ -22,7 +22,7 @@ import {
   countInvitees,
   type InvitationAnswer,
   type InviteeCounts,
-  type ListedInvitee,
+  type InviteesPage,
   listByAnswer,
 } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
@@ -96,26 +96,14 @@ export async function getInviteeCounts(actor: Actor, eventId: string): Promise<I
   return mayEditEvents(actor) ? countInvitees(db(), eventId) : null
 }
 
-const maxListedInvitees = 200
+export type { InvitationAnswer, InviteeCounts, InviteesPage }
 
-/** `people` has only the first of a large group. */
-export type InviteeGroup = {
-  answer: InvitationAnswer
-  count: number
-  people: ListedInvitee[]
-}
-
-/** Who can't make it, and who hasn't answered. Leaves out empty groups. Empty for everyone but organizers. */
-export async function getInviteeGroups(actor: Actor, eventId: string): Promise<InviteeGroup[]> {
-  const counts = await getInviteeCounts(actor, eventId)
-  if (!counts) return []
-
-  const answers = (['declined', 'unanswered'] as const).filter((answer) => counts[answer] > 0)
-  return Promise.all(
-    answers.map(async (answer) => ({
-      answer,
-      count: counts[answer],
-      people: await listByAnswer(db(), eventId, answer, maxListedInvitees),
-    })),
-  )
+/** A page of those who can't make it, or who haven't answered. Null for everyone but organizers. */
+export async function getInvitees(
+  actor: Actor,
+  eventId: string,
+  answer: InvitationAnswer,
+  query = { search: '', page: 1 },
+): Promise<InviteesPage | null> {
+  return mayEditEvents(actor) ? listByAnswer(db(), eventId, answer, query) : null
 }

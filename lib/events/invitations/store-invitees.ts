@@ -1,6 +1,8 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { eventOrganizersSql } from '#lib/events/roles/store-organizers'
+import { personMatchesSql } from '#lib/search/store'
 import { cantMakeItSql } from './store-cant-make-it.ts'
 
 // The table `Invitation`: who was invited to an event, and what they answered.
@@ -56,16 +58,29 @@ const groupSql = (eventId: string, answer: InvitationAnswer) =>
 /** `hasRsvp` is true for someone who said no by canceling their RSVP. */
 export type ListedInvitee = Pick<Invitee, 'name' | 'email'> & { hasRsvp: boolean }
 
-export function listByAnswer(
+export type InviteesPage = { people: ListedInvitee[]; page: number; pages: number; found: number }
+
+const pageSize = 50
+
+/** A page of those who gave this answer, by name. A page number that is too high returns the last page. */
+export async function listByAnswer(
   tx: Tx,
   eventId: string,
   answer: InvitationAnswer,
-  limit: number,
-): Promise<ListedInvitee[]> {
-  return tx.$queryRaw`
+  { search, page: wanted }: { search: string; page: number },
+): Promise<InviteesPage> {
+  const matches = Prisma.sql`${groupSql(eventId, answer)} g WHERE ${personMatchesSql(Prisma.sql`g`, search)}`
+
+  const [{ found }] = await tx.$queryRaw<[{ found: number }]>`SELECT count(*)::int AS "found" FROM ${matches}`
+  const pages = Math.max(1, Math.ceil(found / pageSize))
+  const page = Math.min(wanted, pages)
+
+  const people = await tx.$queryRaw<ListedInvitee[]>`
     SELECT g.*, EXISTS (SELECT FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
                          WHERE r."eventId" = ${eventId}::uuid AND p."email" = g."email") AS "hasRsvp"
-      FROM ${groupSql(eventId, answer)} g ORDER BY "hasRsvp", "name", "email" LIMIT ${limit}`
+      FROM ${matches} ORDER BY ${alphabeticalSql('coalesce(g."name", g."email")')}, g."email"
+     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+  return { people, page, pages, found }
 }
 
 export type InviteeCounts = Record<'invited' | InvitationAnswer, number>

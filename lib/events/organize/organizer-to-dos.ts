@@ -6,6 +6,7 @@ import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import type { TopicTeaser } from '#lib/events/mail-parts/mail'
 import { readTopicsMessageOffer, topicsMessageLeadMs } from '#lib/events/messages/topics-message'
+import { hasModeratorOfferSql, missingModeratorsSql } from '#lib/events/roles/store'
 import { reminderTime } from '#lib/events/rules-reminders'
 import { publishedEvents } from '#lib/events/rules-status'
 import { awaitsApprovalSql } from '#lib/events/store-guest-state-sql'
@@ -16,6 +17,8 @@ export type ToDo = {
     | 'approve'
     | 'publish'
     | 'announce'
+    | 'find-moderator'
+    | 'accept-moderator'
     | 'notes'
     | 'send-notes'
     | 'send-topics'
@@ -29,8 +32,8 @@ export type ToDo = {
 }
 
 /**
- * The organizers' to-do list, most urgent first. Of a series, only the next event gets a `publish` or `announce` item.
- * A `notes` item lasts 30 days. `send-notes` is for imported notes that people asked for: they are emailed only once an
+ * The organizers' to-do list, most urgent first. Of a series, only the next event is to be published, announced or
+ * given a moderator. A `notes` item lasts 30 days. `send-notes` is for imported notes that people asked for: they are emailed only once an
  * organizer saves them.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
@@ -38,7 +41,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
   return db().$queryRaw<ToDo[]>`
     ${prepared} WITH next AS (
       SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "startsAt", "seriesId", "inviteDays", "inviteHeld",
-        event_is_published(e) AS "isPublished" FROM "Event" e
+        "wantedModerators", event_is_published(e) AS "isPublished" FROM "Event" e
        WHERE NOT event_is_canceled(e) AND "skippedFrom" IS NULL AND "startsAt" > now()
        ORDER BY coalesce("seriesId", "id"), "startsAt")
     SELECT kind, id AS "eventId", title, count::int FROM (
@@ -60,7 +63,9 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
        WHERE e."isPublished" AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
          AND (e."inviteHeld" OR coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL)
          AND EXISTS (SELECT 1 FROM "Subscription" WHERE "endedAt" IS NULL)
-    ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
+      UNION ALL SELECT 6, CASE WHEN ${hasModeratorOfferSql} THEN 'accept-moderator' ELSE 'find-moderator' END,
+        e."id", e."title", e."startsAt", ${missingModeratorsSql} FROM next e WHERE e."isPublished"
+    ) waiting WHERE count > 0 ORDER BY rank, at, id, kind LIMIT 12`
 }
 
 /** This close to the start, an email is too late to bring anyone. */

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { listModerators } from '#lib/events/lists/store'
-import { maySeeEmailAddresses, maySeeEvent, maySeeGuests } from '#lib/events/policy'
+import { mayEditEvents, maySeeEmailAddresses, maySeeEvent, maySeeGuests } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { EventView } from '#lib/events/view'
@@ -12,7 +12,13 @@ import { t } from '#lib/translation/t'
 import { getInvitedModerators } from './moderators.ts'
 import { type EventRole, eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
-import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
+import {
+  type EventWithOpenRoles,
+  type Moderation,
+  openRolesPhrase,
+  type RoleHolderView,
+  type RoleView,
+} from './view.ts'
 import { listPublicTalks } from './volunteer-offers.ts'
 
 /** For an event's page: the roles that need people, have a holder who agreed to be named, or are the viewer's. */
@@ -57,6 +63,15 @@ export async function getRoleHoldersAndOpenRoles(actor: Actor, eventId: string):
     }),
     invited: await getInvitedModerators(actor, eventId),
   })
+}
+
+/** Who moderates each of these events, by id. Leaves out canceled ones. Empty for everyone but organizers. */
+export async function getModeration(
+  actor: Actor,
+  eventIds: readonly string[],
+): Promise<ReadonlyMap<string, Moderation>> {
+  const rows = mayEditEvents(actor) ? await store.listModeration(eventIds) : []
+  return new Map(rows.map(({ id, ...moderation }) => [id, moderation]))
 }
 
 const maxEventsWithOpenRoles = 20

@@ -1,10 +1,11 @@
 import { db, type Tx } from '#lib/db/client'
-import type { Event, Rsvp } from '#lib/db/generated/client'
+import { type Event, Prisma, type Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { type EventStatus, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/store-guest-names'
 import { type EventRole, eventRoles, filterRestorableRoles, type WantedRoles } from './rules.ts'
+import type { Moderation } from './view.ts'
 
 export type RoleHolderRow = {
   role: EventRole
@@ -63,6 +64,24 @@ function countPeoplePerRole(held: readonly { role: string }[], moderators: numbe
     host: count('host'),
     speaker: count('speaker'),
   }
+}
+
+/** SQL: how many of the moderators that event `e` asks for it still lacks. A volunteer counts once they are accepted. */
+export const missingModeratorsSql: Prisma.Sql = Prisma.sql`greatest(0, e."wantedModerators"
+  - (SELECT count(*) FROM "EventModerator" m WHERE m."eventId" = e."id")
+  - (SELECT count(*) FROM "ModeratorInvitation" i WHERE i."eventId" = e."id"))::int`
+
+/** SQL: whether someone offered to moderate event `e`, and waits for an organizer's answer. */
+export const hasModeratorOfferSql: Prisma.Sql = Prisma.sql`EXISTS (
+  SELECT FROM "EventRole" o WHERE o."eventId" = e."id" AND o."role" = 'moderator')`
+
+export async function listModeration(eventIds: readonly string[]): Promise<(Moderation & { id: string })[]> {
+  return db().$queryRaw`
+    SELECT e."id", ${missingModeratorsSql} AS "missing", ${hasModeratorOfferSql} AS "hasOffer",
+      ARRAY(SELECT coalesce(nullif(p."name", ''), p."email") FROM "EventModerator" m JOIN "Person" p ON p."id" = m."personId"
+             WHERE m."eventId" = e."id" ORDER BY ${alphabeticalSql('p."name"')}, p."id")
+        || ARRAY(SELECT i."email" FROM "ModeratorInvitation" i WHERE i."eventId" = e."id" ORDER BY i."email") AS "names"
+      FROM "Event" e WHERE e."id" = ANY(${[...eventIds]}::uuid[]) AND NOT event_is_canceled(e)`
 }
 
 type Key = { eventId: string; personId: string; role: EventRole }

@@ -90,3 +90,13 @@ export type RoleHolderView = {
   waits: boolean
   hasSeat: boolean
 }
+
+/** Who moderates an event, for organizers. */
+export type Moderation = {
+  /** Someone who has no name yet is listed by their email address. */
+  names: string[]
+  /** How many more moderators the event asks for. */
+  missing: number
+  /** Whether a volunteer waits for an organizer's answer. */
+  hasOffer: boolean
+}

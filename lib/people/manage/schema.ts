@@ -2,14 +2,14 @@ import { z } from 'zod'
 import { hostsText } from '#lib/site/schema'
 import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
-import { peopleFilters } from './view.ts'
+import { peopleFilters, peopleSorts } from './view.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */
 export const peopleQuery = z
   .object({
     q: searchText,
     show: z.enum(peopleFilters).catch('everybody'),
-    sort: z.literal('newest').optional().catch(undefined),
+    sort: z.enum(peopleSorts).optional().catch(undefined),
     page: pageNumber,
   })
   .transform(({ q, ...filters }) => ({ ...filters, search: q }))

@@ -9,6 +9,7 @@ import {
   type PeopleFilter,
   type PeoplePage,
   type PeopleQuery,
+  type PeopleSort,
   peopleFilters,
   showsSubscriptions,
 } from './view.ts'
@@ -59,10 +60,10 @@ async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
  * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
  * similar names. The filter `everybody` includes former subscribers only during a search.
  */
-export async function searchPeople(query: PeopleQuery): Promise<PeoplePage> {
+export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql): Promise<PeoplePage> {
   const { search, show } = query
   const among = search && show === 'everybody' ? Prisma.sql`p."removedAt" IS NULL` : filterConditions[show]
-  const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query)
+  const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query, visitCounts)
   const [exact, counts, unconfirmed] = await Promise.all([
     read(personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)),
     countPeopleByFilter(),
@@ -72,23 +73,34 @@ export async function searchPeople(query: PeopleQuery): Promise<PeoplePage> {
   return { ...listed, similar: listed.found > exact.found, counts, unconfirmed }
 }
 
+function orderSql(sort: PeopleSort | undefined): Prisma.Sql {
+  const byName = Prisma.sql`${alphabeticalSql(`coalesce(nullif("name", ''), "email")`)}, "id"`
+
+  if (sort === 'newest') return Prisma.sql`"since" DESC, "email"`
+  return sort === 'came' ? Prisma.sql`"came" DESC NULLS LAST, ${byName}` : Prisma.sql`"role" <> 'organizer', ${byName}`
+}
+
 /** Counts and lists in one statement, because comparing names is slow. A page number beyond the end returns the last page. */
 async function readPeoplePage(
   condition: Prisma.Sql,
   { show, sort, page: wanted }: PeopleQuery,
+  visitCounts: Prisma.Sql,
 ): Promise<Pick<PeoplePage, 'people' | 'page' | 'pages' | 'found'>> {
   const since = showsSubscriptions(show) ? Prisma.sql`coalesce("endedAt", "confirmedAt")` : Prisma.sql`"createdAt"`
-  const order =
-    sort === 'newest'
-      ? Prisma.sql`"since" DESC, "email"`
-      : Prisma.sql`"role" <> 'organizer', ${alphabeticalSql(`coalesce(nullif("name", ''), "email")`)}, "id"`
+  const order = orderSql(sort)
+  // Only this order needs everyone's visits. The others count them for one page.
+  const allVisits = sort === 'came' ? Prisma.sql`LEFT JOIN ${visitCounts} c ON c."personId" = "id"` : Prisma.empty
+
   const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
     WITH matches AS (
       SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
              "undeliverable" FROM ${allPeopleSql} WHERE ${condition}),
-    total AS (SELECT count(*)::int AS "found" FROM matches)
-    SELECT *, (SELECT "found" FROM total) FROM matches ORDER BY ${order}
-     LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total)`
+    total AS (SELECT count(*)::int AS "found" FROM matches),
+    page AS (SELECT matches.* FROM matches ${allVisits} ORDER BY ${order}
+      LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total))
+    SELECT *, (SELECT "found" FROM total), coalesce((SELECT c."came" FROM ${visitCounts} c WHERE c."personId" = page."id"), 0) AS "came"
+      FROM page ORDER BY ${order}`
+
   const found = people[0]?.found ?? 0
   const pages = Math.max(1, Math.ceil(found / pageSize))
   return { people, page: Math.min(wanted, pages), pages, found }

@@ -1,7 +1,11 @@
 export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'unsubscribed', 'removed'] as const
 export type PeopleFilter = (typeof peopleFilters)[number]
 
-/** Whether the list shows subscriptions, with their origin and date, in place of roles. */
+/** The list is sorted by name, unless it asks for one of these. `came`: most events attended first. */
+export const peopleSorts = ['newest', 'came'] as const
+export type PeopleSort = (typeof peopleSorts)[number]
+
+/** Whether the list shows subscriptions, with their origin, in place of roles. */
 export const showsSubscriptions = (show: PeopleFilter): boolean => show === 'subscribers' || show === 'unsubscribed'
 
 export type ManagedPerson = {
@@ -21,6 +25,8 @@ export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt
   subscribed: boolean
   /** When the person joined. In a list of subscriptions, when their subscription began or ended. */
   since: Date
+  /** How many past events they are known to have attended. */
+  came: number
   /** Where they subscribed; null if they never did. */
   source: string | null
   importedFrom: string | null
@@ -28,7 +34,7 @@ export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt
 }
 
 /** The filters for the list of people. `search` matches words of a name, email address or tag. */
-export type PeopleQuery = { search: string; show: PeopleFilter; sort?: 'newest' | undefined; page: number }
+export type PeopleQuery = { search: string; show: PeopleFilter; sort?: PeopleSort | undefined; page: number }
 
 export type PeoplePage = {
   people: ListedPerson[]

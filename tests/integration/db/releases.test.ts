@@ -10,7 +10,7 @@ import { db } from '#lib/db/client'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { cancelEvent } from '#lib/events/edit/commands'
 import { getAllGuests } from '#lib/events/guests/queries'
-import { getInviteeGroups } from '#lib/events/invitations/queries'
+import { getInvitees } from '#lib/events/invitations/queries'
 import { countAnnouncementRecipients } from '#lib/events/invitations/store'
 import { getEvent } from '#lib/events/pages/queries'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
@@ -390,7 +390,7 @@ it.each([
 it('tells a guest whom a thank-you of 0.6.0 invited of a cancellation, but asks them for no answer', async () => {
   const { organizer } = await open('0.6.0')
   const { id } = await db().event.findFirstOrThrow({ where: { date: '2099-02-12' } })
-  const unanswered = (await getInviteeGroups(organizer, id)).find(({ answer }) => answer === 'unanswered')
+  const unanswered = await getInvitees(organizer, id, 'unanswered')
   expect(unanswered?.people.map(({ email }) => email)).toContain('gil@example.org')
   expect(unanswered?.people.map(({ email }) => email)).not.toContain('noor@example.org')
 

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { cancelEvent, restoreEvent } from '#lib/events/edit/commands'
 import { removeGuest } from '#lib/events/guests/commands'
 import { announceEvent } from '#lib/events/invitations/commands'
-import { getInviteeCounts, getInviteeGroups } from '#lib/events/invitations/queries'
+import { getInviteeCounts, getInvitees } from '#lib/events/invitations/queries'
 import { countAnnouncementRecipients } from '#lib/events/invitations/store'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/regulars/commands'
@@ -44,11 +44,9 @@ it('shows the answer to organizers only, creates no account, and can be taken ba
   const { olga, first, sue, ana, counts } = await invited()
   for (const _twice of [1, 2]) valued(await decline(sue))
 
-  expect(await getInviteeGroups(olga, first)).toMatchObject([
-    { answer: 'declined', people: [{ email: sue.email, hasRsvp: false }] },
-    { answer: 'unanswered', people: [{ name: 'Ana' }] },
-  ])
-  expect(await getInviteeGroups(ana, first)).toEqual([])
+  expect(await getInvitees(olga, first, 'declined')).toMatchObject({ people: [{ email: sue.email, hasRsvp: false }] })
+  expect(await getInvitees(olga, first, 'unanswered')).toMatchObject({ people: [{ name: 'Ana' }] })
+  expect(await getInvitees(ana, first, 'declined')).toBeNull()
   expect(await db().person.count({ where: { email: sue.email } })).toBe(0)
   expect(valued(await getInvitation(visitor, await invitationOf(sue))).declined).toEqual({
     getsNotes: true,
@@ -130,11 +128,27 @@ it('counts and lists an RSVP that its guest canceled, invited or not, also after
 
   await editOne(first, { date: '2099-01-09' }, tell)
   expect(await counts()).toEqual({ invited: 2, declined: 2, unanswered: 1 })
-  expect((await getInviteeGroups(olga, first))[0]?.people).toMatchObject([
+  expect((await getInvitees(olga, first, 'declined'))?.people).toMatchObject([
     { name: 'Ana', hasRsvp: true },
     { name: 'Bo', hasRsvp: true },
   ])
   expect(await newsFor(ana)).not.toContain('Changed')
+})
+
+it('searches those who haven’t answered, and lists them in pages', async () => {
+  const { olga, first } = await invited()
+  const emails = Array.from({ length: 60 }, (_, at) => `guest${at + 10}@example.org`)
+  for (const email of emails) await aSubscriber(email.replace('@example.org', ''))
+  await db().invitation.createMany({ data: emails.map((email) => ({ eventId: first, email })) })
+  const list = (search: string, page: number) => getInvitees(olga, first, 'unanswered', { search, page })
+
+  const last = await list('', 9)
+  expect(last).toMatchObject({ found: 62, page: 2, pages: 2 })
+  expect(last?.people.map(({ email }) => email)).toEqual([...emails.slice(49), 'sue@example.org'])
+
+  expect(await list('ANA', 1)).toMatchObject({ found: 1, people: [{ name: 'Ana' }] })
+  expect(await list('guest42@', 1)).toMatchObject({ found: 1, people: [{ name: null }] })
+  expect(await list('%', 1)).toMatchObject({ found: 0, pages: 1, people: [] })
 })
 
 it('doesn’t ask the organizer, a moderator or a speaker for an answer', async () => {

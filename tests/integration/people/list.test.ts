@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { getPeople } from '#lib/events/organize/queries-people'
 import { newId } from '#lib/ids'
 import { addOrganizer } from '#lib/people/commands'
 import { peopleQuery } from '#lib/people/manage/schema'
-import { getAccountAndSubscription, getPeople } from '#lib/people/queries'
+import { getAccountAndSubscription } from '#lib/people/queries'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
-import { aMember, aPerson, codeOf, valued } from '#tests/support/factories'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { queued } from '#tests/support/mails'
 
 function aSubscriber(email: string, name: string | null, endedAt: Date | null = null) {
@@ -51,6 +52,29 @@ it('lists former subscribers, newest first if asked, and finds them in a search 
   expect(await list({ show: 'unsubscribed' })).toMatchObject(former)
   expect(await list({ show: 'unsubscribed', sort: 'newest' })).toMatchObject(former.toReversed())
   expect(await list({ q: 'alberta' })).toMatchObject([{ subscribed: false }])
+})
+
+it('counts the past events to which each person came, and sorts by them', async () => {
+  const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
+  await aSubscriber('cy@example.org', 'Cy')
+  const over = { startsAt: fromNow(-2 * day), endsAt: fromNow(-day) }
+  const [one, two, canceled, running] = [
+    await anEvent(over),
+    await anEvent(over),
+    await anEvent({ ...over, status: 'cancelled' }),
+    await anEvent({ startsAt: fromNow(-day), endsAt: fromNow(day) }),
+  ]
+  const seat = (eventId: string, personId: string, cameAt: Date | null) =>
+    db().rsvp.create({ data: { id: newId(), eventId, personId, status: 'going', queuedAt: new Date(), cameAt } })
+
+  for (const { id } of [one, two]) await seat(id, bo.id, new Date())
+  for (const { id } of [one, canceled, running]) await seat(id, ana.id, new Date())
+  await seat(two.id, ana.id, null)
+
+  const list = async (sort: string) =>
+    valued(await getPeople(olga, peopleQuery.parse({ sort }))).people.map(({ name, came }) => `${name} ${came}`)
+  expect(await list('came')).toEqual(['Bo 2', 'Ana 1', 'Cy 0', 'Olga 0'])
+  expect(await list('unknown')).toEqual(['Olga 0', 'Ana 1', 'Bo 2', 'Cy 0'])
 })
 
 it('finds the same person by their account and by their subscription, for organizers only', async () => {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { getPeople } from '#lib/events/organize/queries-people'
 import { newId } from '#lib/ids'
 import { addOrganizer, setRole, signInByProvider } from '#lib/people/commands'
 import { makeOrganizer } from '#lib/people/manage/commands-make-organizer'
-import { getPeople } from '#lib/people/queries'
 import { anEvent, aRequest, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
+import { getPeople } from '#lib/events/organize/queries-people'
 import { setPersonTags } from '#lib/people/manage/commands-person-tags'
 import { peopleQuery, tagsBody } from '#lib/people/manage/schema'
-import { getPeople, getPersonDetails } from '#lib/people/queries'
+import { getPersonDetails } from '#lib/people/queries'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 

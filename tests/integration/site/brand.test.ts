@@ -5,12 +5,12 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { eventCard } from '#lib/events/mail-parts/mail'
 import { renderMail } from '#lib/mail/render-html-and-text'
-import { saveLogo, saveSiteSettings } from '#lib/site/commands'
+import { type LogoChange, saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
-import { aMember, anEvent, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { GET as getPreview } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
 import { GET as getCover } from '../../../app/covers/[eventId]/route.ts'
 
@@ -43,6 +43,25 @@ function areaOf(pixels: Buffer, color: number[]): number {
 
 it.each(['red', '#12345', '#123456;color:red'])('refuses the accent color %j', (accent) => {
   expect(siteSettings.safeParse({ ...settings, accent }).error?.issues).toMatchObject([{ path: ['accent'] }])
+})
+
+it('saves the logo with the settings, or neither if someone else changed the logo', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const bytes = await filled(40, 40, '#f0f')
+  const save = (revision: number, name: string, logo?: LogoChange) =>
+    saveSiteSettings(olga, siteSettings.parse({ ...settings, revision, name }), logo)
+  valued(await save(0, 'One'))
+
+  valued(await save(1, 'Two', { bytes, seen: 0 }))
+  expect(codeOf(await save(2, 'Three', { bytes: null, seen: 0 }))).toBe('edited-meanwhile')
+  expect(codeOf(await save(1, 'Three', { bytes: null, seen: 1 }))).toBe('edited-meanwhile')
+  expect(await getSite(olga)).toMatchObject({ name: 'Two', logoVersion: 1 })
+
+  valued(await save(2, 'Three'))
+  expect(await getSite(olga)).toMatchObject({ name: 'Three', logoVersion: 1 })
+
+  valued(await save(3, 'Four', { bytes: null, seen: 1 }))
+  expect(await getSite(olga)).toMatchObject({ name: 'Four', logoVersion: null })
 })
 
 it.each([

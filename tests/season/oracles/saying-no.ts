@@ -1,4 +1,4 @@
-import { getInviteeGroups } from '#lib/events/invitations/queries'
+import { getInvitees } from '#lib/events/invitations/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import type { Mail } from '#tests/season/inbox'
@@ -18,7 +18,7 @@ export async function* sayingNo({ world, events, delivered }: Evidence): AsyncIt
 }
 
 async function* listed(world: World, event: StoredEvent): AsyncIterable<Breach> {
-  const group = (await getInviteeGroups(world.organizer, event.id)).find(({ answer }) => answer === 'declined')
+  const group = await getInvitees(world.organizer, event.id, 'declined')
 
   for (const person of world.people.filter(({ blocked }) => !blocked)) {
     const rsvp = rsvpOf(event, person)

@@ -1,12 +1,14 @@
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { InviteeGroups } from '#components/events/guests/invitee-groups.tsx'
+import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
+import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
+import type { GuestsPage } from '#lib/events/guests/view'
 import type { ManagedEvent } from '#lib/events/pages/queries'
 
 const words = (element: ReactElement) =>
@@ -38,14 +40,30 @@ it('shows an event’s numbers before and after it', () => {
   expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
 })
 
-it('doesn’t name a canceled RSVP again below the guest list', () => {
-  const sue = { name: 'Sue', email: 'sue@example.org', hasRsvp: false }
-  const bo = { name: 'Bo', email: 'bo@example.org', hasRsvp: true }
-  const shown = (...people: (typeof sue)[]) =>
-    words(createElement(InviteeGroups, { groups: [{ answer: 'declined', count: people.length, people }], canceled: 1 }))
+it('filters guests by their answer, unless that would repeat the canceled RSVPs', () => {
+  const shown = (inviteeCounts: ComponentProps<typeof GuestFilter>['inviteeCounts']) =>
+    words(
+      createElement(GuestFilter, {
+        ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts },
+        listQuery: { search: '', show: 'all', sort: 'order', page: 1 },
+        found: { counts: { all: 1, going: 0, waitlisted: 0, cancelled: 1 } } as GuestsPage,
+      }),
+    )
 
-  expect(shown(sue, bo)).toBe('Can’t make it (2) Sue sue@example.org 1 RSVP canceled')
-  expect(shown(bo)).toBe('')
+  expect(shown({ invited: 9, declined: 2, unanswered: 7 })).toMatch(/Canceled\s+1 Can’t make it\s+2 No answer\s+7$/)
+  expect(shown({ invited: 9, declined: 1, unanswered: 0 })).toMatch(/Canceled\s+1$/)
+  expect(shown(null)).toMatch(/Canceled\s+1$/)
+})
+
+it('says of a past event whether its notes are published', () => {
+  const times = { startsAt: '2030-01-01T18:00:00Z', overAt: '2030-01-01T19:00:00Z', hasTime: true }
+  const shown = (now: string, hasNotes: boolean, status: ManagedEvent['status'] = 'published') =>
+    words(createElement(StatusBadge, { event: { ...times, status, hasNotes }, now: new Date(now) }))
+
+  expect(shown('2029-12-31', false)).toBe('Published')
+  expect(shown('2030-01-02', false)).toBe('Notes not published')
+  expect(shown('2030-01-02', true)).toBe('Notes published')
+  expect(shown('2030-01-02', true, 'cancelled')).toBe('Canceled')
 })
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {

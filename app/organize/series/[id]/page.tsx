@@ -17,6 +17,7 @@ import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { describePattern, patternOf } from '#lib/events/recurrence/rules'
 import { seriesName } from '#lib/events/recurrence/rules-titles'
+import { getModeration } from '#lib/events/roles/queries'
 import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -33,6 +34,10 @@ export default async function SeriesPage({
   const found = await getSeriesForOrganizer(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const series = found.value
+  const moderation = await getModeration(
+    actor,
+    series.dates.flatMap(({ event }) => event?.id ?? []),
+  )
   const { done, at } = await searchParams
   const pattern = patternOf(series.rule)
   const rhythm = describePattern(pattern)
@@ -55,7 +60,14 @@ export default async function SeriesPage({
       />
       <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
-        <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />
+        <SeriesDates
+          seriesId={id}
+          dates={series.dates}
+          moderation={moderation}
+          now={new Date()}
+          skip={skip}
+          restore={restore}
+        />
         {series.dates.some(({ event }) => event && event.status !== 'cancelled') || !pattern.until ? (
           <div className="mt-6">
             <EndSeriesForm who={actor.id} key={String(at)} action={end} seriesId={id} />

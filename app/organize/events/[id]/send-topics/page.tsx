@@ -5,7 +5,6 @@ import { OrganizeEventLayout } from '#components/events/overview/organize-event-
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -55,7 +54,7 @@ export default async function SendTopicsPage({
             <MailPreview mail={offer.value.mail} />
           </>
         ) : (
-          <EmptyState>{offer.failure.message}</EmptyState>
+          <p className="text-muted">{offer.failure.message}</p>
         )}
       </Section>
     </OrganizeEventLayout>
