@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test'
+import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
-import { signInAs } from '#tests/support/site'
+import { aMeeting } from '#tests/support/dump'
+import { signInAs, unfold } from '#tests/support/site'
 
 test.use({ javaScriptEnabled: false })
 
@@ -30,4 +32,39 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await page.goto('/organize?q=distributed')
   await expect(page).toHaveURL(/\/organize\/events\?q=distributed/)
   await expect(page.getByRole('table', { name: 'Past events' }).locator('.event-cover').first()).toBeVisible()
+})
+
+test('on a phone, a guest is a name and one line, and the lists sort and filter without JavaScript', async ({
+  page,
+}) => {
+  await signInAs(page, 'organizer')
+  await page.setViewportSize({ width: 390, height: 664 })
+  const { id } = await aMeeting(`Short rows ${newId().slice(0, 6)}`)
+  await page.goto(`/organize/events/${id}/guests`)
+  for (const name of ['Zoe', 'Ana']) {
+    await unfold(page, 'Add a guest')
+    await page.getByLabel('Name', { exact: true }).fill(name)
+    await page.getByLabel('Email', { exact: true }).fill(`${newId().slice(-8)}@example.org`)
+    await page.getByRole('button', { name: 'Add guest' }).click()
+    await expect(page.getByRole('row', { name })).toBeVisible()
+  }
+
+  const first = page.getByRole('row').nth(1)
+  await expect(first).toContainText('Zoe')
+  expect((await first.boundingBox())?.height).toBeLessThan(70)
+  await expect(first.getByRole('cell')).toHaveCount(await page.getByRole('columnheader').count())
+  await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeVisible()
+
+  await page.locator('summary', { hasText: 'By status' }).click()
+  await page.getByRole('link', { name: 'By name' }).click()
+  await expect(first).toContainText('Ana')
+
+  await page.goto(`/organize/events/${id}/guests?show=no-answer`)
+  await expect(page.getByRole('link', { name: 'No answer' })).toHaveAttribute('aria-current', 'page')
+  await expect(page.getByText('No one here.')).toBeVisible()
+
+  await page.goto('/organize/people?sort=newest')
+  await page.locator('summary', { hasText: 'Newest first' }).click()
+  await page.getByRole('link', { name: 'Came most' }).click()
+  await expect(first.getByRole('cell').last()).toHaveText(/^[1-9]/)
 })

@@ -46,7 +46,9 @@ test('an invited person gets the topics, can’t make it, and then comes after a
   await main.getByRole('button', { name: 'Can’t make it' }).click()
   await expect(main).toContainText(/This invitation is for Sue Late.*We’ll email you the notes/)
   expect(await findings()).toEqual([])
-  expect(await (await request.get(`/organize/events/${event.id}/guests`)).text()).toMatch(/Can’t make it.*Sue Late/)
+  expect(await (await request.get(`/organize/events/${event.id}/guests?show=cant-make-it`)).text()).toMatch(
+    /Can’t make it.*Sue Late/,
+  )
 
   await main.getByRole('button', { name: 'Change my answer' }).click()
   await expect(main.getByLabel('Show my name')).not.toBeChecked()

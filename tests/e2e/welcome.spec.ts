@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
+import { hydrated, test } from '#tests/support/browser'
 import { axeFindings } from '#tests/support/looks'
 import { OwnSite } from '#tests/support/own-site'
 
@@ -92,4 +92,22 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   const icon = '/logo?v=1&as=icon'
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', icon)
   expect((await page.request.get(site.url + icon)).headers()['content-type']).toBe('image/png')
+
+  // Save takes the logo too, and an error in another field doesn't lose the chosen picture.
+  await hydrated(page)
+  const logo = page.getByLabel(/^Logo/)
+  await logo.setInputFiles('public/icon-192.png')
+  await zone.fill('Nowhere')
+  await zone.blur()
+  await save.click()
+  await expect(zone).toHaveAttribute('aria-invalid', 'true')
+  await expect(logo).toHaveValue(/icon-192\.png$/)
+  await zone.fill('UTC')
+  await zone.blur()
+  await save.click()
+  await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', '/logo?v=2&as=icon')
+
+  await page.getByLabel('Remove logo').check()
+  await save.click()
+  await expect(page.getByLabel('Remove logo')).toBeHidden()
 })

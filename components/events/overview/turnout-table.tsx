@@ -80,7 +80,7 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
               {event.going || unknownCell()}
             </OnPhone>,
             <CameCell key="came" count={event.came} />,
-            <OnPhone key="first" words={people?.first ? t('{count} first time', { count: people.first }) : null}>
+            <OnPhone key="first" words={null}>
               {people?.first ?? unknownCell()}
             </OnPhone>,
             <OnPhone key="topics" words={null}>

@@ -17,7 +17,7 @@ type Props = { eventId: string; moderation: Moderation }
 export function ModerationCell({ eventId, moderation: { names, missing, hasOffer } }: Props): ReactNode {
   const nextStep =
     hasOffer || missing > 0 ? (
-      <TextLink href={paths.organizeModerators(eventId)}>
+      <TextLink href={paths.organizeModerators(eventId)} className="inline-block">
         {hasOffer ? answerModeratorOfferLabel() : findModeratorsLabel(missing)}
       </TextLink>
     ) : null

@@ -11,6 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { formatSettingNames } from '#lib/events/recurrence/rules-inherited-settings'
 import type { Moderation } from '#lib/events/roles/view'
+import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -65,7 +66,10 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
   if (!event) return <span className="text-muted">{t('No event')}</span>
   return (
     <span>
-      <TextLink href={paths.organizeEvent(event.id)} className="title-link wrap-anywhere sm:font-semibold">
+      <TextLink
+        href={paths.organizeEvent(event.id)}
+        className="title-link wrap-anywhere max-sm:underline sm:font-semibold"
+      >
         <bdi>{event.title}</bdi>
       </TextLink>
       {event.unannounced ? (
@@ -76,7 +80,9 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
         </CellNote>
       ) : null}
       {event.ownSettings.length > 0 ? (
-        <CellNote>{t('Has its own {settings}', { settings: formatSettingNames(event.ownSettings) })}</CellNote>
+        <span className="max-sm:sr-only">
+          <CellNote>{t('Has its own {settings}', { settings: formatSettingNames(event.ownSettings) })}</CellNote>
+        </span>
       ) : null}
     </span>
   )
@@ -96,7 +102,11 @@ function DateStatus({ date: { event, startsAt }, now }: { date: SeriesDate; now:
   // A date is listed until it is over, which can be after its planned end.
   const overAt = new Date(Math.max(+event.endsAt, +now + 1))
   const times = { startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: true }
-  return <StatusBadge event={{ ...times, status: event.status, hasNotes: false }} now={now} />
+  const state = { ...times, status: event.status, hasNotes: false }
+  const badge = <StatusBadge event={state} now={now} />
+
+  const isUsual = event.status === 'published' && !isMeetingTime(state, now)
+  return isUsual ? <OnPhone words={null}>{badge}</OnPhone> : badge
 }
 
 function GoingCount({ date: { event } }: { date: SeriesDate }): ReactNode {
