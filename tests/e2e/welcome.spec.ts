@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
+import { hydrated, test } from '#tests/support/browser'
 import { axeFindings } from '#tests/support/looks'
 import { OwnSite } from '#tests/support/own-site'
 
@@ -92,4 +92,21 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   const icon = '/logo?v=1&as=icon'
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', icon)
   expect((await page.request.get(site.url + icon)).headers()['content-type']).toBe('image/png')
+
+  // Save takes the logo too, and an error in another field doesn't lose the chosen picture.
+  await hydrated(page)
+  const logo = page.getByLabel(/^Logo/)
+  await logo.setInputFiles('public/icon-192.png')
+  const headline = page.getByLabel('Headline')
+  await headline.fill('Too long. '.repeat(9))
+  await save.click()
+  await expect(headline).toHaveAttribute('aria-invalid', 'true')
+  await expect(logo).toHaveValue(/icon-192\.png$/)
+  await headline.clear()
+  await save.click()
+  await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', '/logo?v=2&as=icon')
+
+  await page.getByLabel('Remove logo').check()
+  await save.click()
+  await expect(page.getByLabel('Remove logo')).toBeHidden()
 })
