@@ -4,7 +4,10 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
 
-/** The web app manifest, which lets phones add the site to the home screen with the community's name. */
+/**
+ * The web app manifest, which lets phones add the site to the home screen with the community's name. Android then lists
+ * the site among the apps to share a link with.
+ */
 export default async function manifest(): Promise<MetadataRoute.Manifest> {
   await connection()
   const site = await currentSite()
@@ -15,6 +18,12 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
     short_name: shortenNameForHomeScreen(name),
     ...(tagline && { description: tagline }),
     start_url: '/',
+    share_target: {
+      action: paths.suggest(),
+      method: 'GET',
+      enctype: 'application/x-www-form-urlencoded',
+      params: { title: 'title', text: 'text', url: 'url' },
+    },
     display: 'minimal-ui',
     background_color: '#f4f7fa',
     theme_color: '#f4f7fa',

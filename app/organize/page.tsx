@@ -22,8 +22,8 @@ import { getHealthProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/action-items/action-items'
 import { getTurnout } from '#lib/notes/feedback/turnout'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
+import { countLinksToReview } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
-import { countWaitingSuggestions } from '#lib/resources/suggestions/suggestions'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { EventOverviewCard } from './event-overview-card.tsx'
@@ -50,7 +50,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     getHealthProblems(actor),
     getToDos(actor),
     getTopicToDos(actor, readTopicTeaser),
-    countWaitingSuggestions(actor),
+    countLinksToReview(actor),
     getOpenActions(actor),
     getTurnout(actor, wanted),
   ])

@@ -92,6 +92,9 @@ const actionLabels = perLanguage(
     'resource-removed': tIn('audit log', 'removed a resource'),
     'resource-merged': tIn('audit log', 'merged a duplicate into a resource'),
     'tag-saved': tIn('audit log', 'edited a tag'),
+    'tag-renamed': tIn('audit log', 'renamed a tag'),
+    'tag-merged': tIn('audit log', 'merged two tags'),
+    'tag-deleted': tIn('audit log', 'deleted a tag'),
     'link-check-started': tIn('audit log', 'started a check for dead links'),
     'link-check-stopped': tIn('audit log', 'stopped a check for dead links'),
     'address-declined': tIn('audit log', 'dismissed a link from a board'),
@@ -172,5 +175,6 @@ export function auditActionLabel({ act, detail, whom }: AuditRow): string {
   if (act === 'offer-moved' && isOfferState(detail.to))
     return tIn('audit log', 'moved to {status}', { status: offerStateNames()[detail.to] })
   if (!Object.hasOwn(actionLabels(), act)) return act
+  if (Array.isArray(detail.tags)) return withLabel(actionLabels()[act], detail.tags.join(' → '))
   return boardActionLabels()[act]?.[String(detail.what)] ?? actionLabels()[act]
 }

@@ -84,8 +84,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
   )
 }
 
-export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNode {
-  if (!stage) return <p className="text-muted">{t('Unknown. We haven’t placed it yet.')}</p>
+export function AdoptionStage({ stage }: { stage: CurveStage }): ReactNode {
   return (
     <div className="max-w-72">
       <div className="mb-3 grid grid-cols-5">

@@ -15,6 +15,7 @@ import { textRefOfLibraryPage } from '#lib/notes/editing/view-library-page-ref'
 import { type EntryStatus, entryKinds } from '#lib/resources/library/view-library-page'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 import { t } from '#lib/translation/t'
+import { TagField } from './tag-field.tsx'
 
 const scope = 'entry'
 
@@ -23,12 +24,13 @@ type Props = {
   who: string
   action: TextFormAction
   values: FormValues
+  existingTags: readonly string[]
   history: TextHistory
   status: EntryStatus
 }
 
 /** The form to create or edit a library page. Keeps its values after an error or a preview. */
-export function LibraryPageForm({ who, action, values, history, status }: Props): ReactNode {
+export function LibraryPageForm({ who, action, values, existingTags, history, status }: Props): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => editorFormValuesOf(values, history, result),
@@ -78,10 +80,9 @@ export function LibraryPageForm({ who, action, values, history, status }: Props)
         <Autosave text={text} />
       </div>
       {state.preview ? <TextPreview tree={state.preview} /> : null}
-      <TextInput
+      <TagField
         {...field('tags')}
-        label={t('Tags')}
-        optional
+        existing={existingTags}
         hint={t('Put commas between them. People can search for tag:raft.')}
       />
       <TextArea

@@ -12,6 +12,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
+import { TagField } from './tag-field.tsx'
 
 const scope = 'resource'
 
@@ -20,6 +21,7 @@ type Props = {
   who: string
   action: FormAction
   values: FormValues
+  existingTags: readonly string[]
   button: string
   isSuggestion?: boolean
 }
@@ -28,7 +30,7 @@ type Props = {
  * The form for a library resource. If its URL is already in the library, the action returns that resource's slug as
  * `existing`, so that the form can link to it.
  */
-export function ResourceForm({ who, action, values, button, isSuggestion = false }: Props): ReactNode {
+export function ResourceForm({ who, action, values, existingTags, button, isSuggestion = false }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
@@ -72,7 +74,7 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
         <TextInput {...field('year')} label={t('Year')} optional inputMode="numeric" autoComplete="off" />
       </div>
       <TextArea {...field('line')} label={t('Why is it worth it?')} optional hint={t('One sentence.')} rows={2} />
-      <TextInput {...field('tags')} label={t('Tags')} optional hint={t('Put commas between them.')} />
+      <TagField {...field('tags')} existing={existingTags} />
       {isSuggestion ? null : (
         <TextArea
           {...field('otherNames')}

@@ -8,8 +8,8 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { resourceKinds } from '#lib/resources/library/view'
-import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/suggestions/rules'
+import type { LinkOfNotes } from '#lib/resources/suggestions/rules-link-of-notes'
 import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
@@ -113,32 +113,36 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
   )
 }
 
-type SuggestedLinksFromNotesProps = { links: readonly LinkNotInLibrary[]; decline: FormAction }
+type SuggestedLinksFromNotesProps = { links: readonly LinkOfNotes[]; add: FormAction; decline: FormAction }
 
-/** Links in published notes that are not in the library. */
-export function SuggestedLinksFromNotes({ links, decline }: SuggestedLinksFromNotesProps): ReactNode {
+/** Links in published notes that are not in the library, each with the title and the sentence that it would get. */
+export function SuggestedLinksFromNotes({ links, add, decline }: SuggestedLinksFromNotesProps): ReactNode {
   return (
     <ul className={listClass}>
-      {links.map(({ url, label, said, topic, event }) => (
+      {links.map(({ url, title, line, topic, event }) => (
         <SuggestedLinkRow
           key={url}
-          title={label}
+          title={title}
           url={url}
           buttons={
             <>
-              <ButtonLink
-                href={paths.organizeNewResource(url, label === url ? '' : label)}
-                size="small"
-                variant="secondary"
-              >
-                {t('Add to library')}
-                <span className="sr-only">: {url}</span>
+              {title ? (
+                <SingleButtonForm action={add} fields={{ url }}>
+                  <SubmitButton size="small" variant="secondary">
+                    {t('Add to library')}
+                    <span className="sr-only">: {title}</span>
+                  </SubmitButton>
+                </SingleButtonForm>
+              ) : null}
+              <ButtonLink href={paths.suggest(url)} size="small" variant={title ? 'quiet' : 'secondary'}>
+                {title ? t('Edit first') : t('Review and add')}
+                <span className="sr-only">: {title || url}</span>
               </ButtonLink>
               <DismissButton url={url} decline={decline} />
             </>
           }
         >
-          {said === label ? null : <p dir={directionOf(said)}>{said}</p>}
+          {line ? <p dir={directionOf(line)}>{line}</p> : null}
           <p className="text-fine text-muted">
             {topic ? <bdi>{topic}, </bdi> : null}
             <TextLink href={paths.notes(event.slug)}>{event.title}</TextLink>

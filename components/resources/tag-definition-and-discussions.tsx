@@ -7,10 +7,11 @@ import { t } from '#lib/translation/t'
 import { displayHostOf } from './library-item-list.tsx'
 
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {
+  if (!definition) return null
   return (
     <div className="grid min-w-0 max-w-[44rem] content-start gap-4 wrap-anywhere">
-      <p dir="auto" className={definition ? 'font-prose text-lead whitespace-pre-line' : 'text-muted'}>
-        {definition || t('No definition yet.')}
+      <p dir="auto" className="font-prose text-lead whitespace-pre-line">
+        {definition}
       </p>
       {source ? (
         <p className="fact text-muted">

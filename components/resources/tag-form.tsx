@@ -1,33 +1,56 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { curveStages, stageOrder } from '#lib/resources/tags/view'
+import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 const scope = 'tag'
 
-/** The form for a tag's definition and adoption stage. The unsaved draft is stored under `who`, the organizer's id. */
-export function TagForm({ who, action, values }: { who: string; action: FormAction; values: FormValues }): ReactNode {
+type Props = { who: string; action: FormAction; values: FormValues; otherNames: readonly string[] }
+
+/** The form for a tag's name, definition and adoption stage. The unsaved draft is stored under `who`, the organizer's id. */
+export function TagForm({ who, action, values, otherNames }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
   })
   // Not translated: a key in the browser’s storage.
   const draftName = `tag ${values.tag}`
+  const mergeInto = failure?.code === 'tag-exists' ? state.values.mergeInto : undefined
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name={draftName} answer={state} />
-      <ErrorSummary failure={failure} scope={scope} />
+      {failure && mergeInto ? (
+        <MergeQuestion question={failure} into={mergeInto} />
+      ) : (
+        <ErrorSummary failure={failure} scope={scope} />
+      )}
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
+      <TextInput
+        {...field('name')}
+        label={t('Name')}
+        hint={t('To merge two tags, enter the other one’s name.')}
+        autoComplete="off"
+        autoCapitalize="none"
+        list="tag-names"
+        required
+      />
+      <datalist id="tag-names">
+        {otherNames.map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
       <TextArea
         {...field('definition')}
         label={t('Definition')}
@@ -51,8 +74,32 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
         ))}
       </Select>
       <div>
-        <SubmitButton>{t('Save')}</SubmitButton>
+        <SubmitButton variant={mergeInto ? 'secondary' : 'primary'}>{t('Save')}</SubmitButton>
       </div>
     </form>
+  )
+}
+
+/** Asks before a merge with the tag whose key is `into`. Takes the focus, since Save may be far below it. */
+function MergeQuestion({ question, into }: { question: Failure; into: string }): ReactNode {
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (question) box.current?.focus()
+  }, [question])
+  return (
+    <div ref={box} tabIndex={-1} className="scroll-mt-4 rounded-field wrap-anywhere">
+      <Notice tone="warning" title={question.message}>
+        <p>
+          {t(
+            'It gets everything with this tag, and both definitions. It keeps its own source and place on the curve, if it has them. You can’t undo this.',
+          )}
+        </p>
+        <p className="mt-2">
+          <SubmitButton name="mergeInto" value={into}>
+            {t('Merge tags')}
+          </SubmitButton>
+        </p>
+      </Notice>
+    </div>
   )
 }

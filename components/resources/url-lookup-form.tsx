@@ -1,19 +1,22 @@
-import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button.tsx'
+'use client'
+
+import type { ReactNode, SyntheticEvent } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { findUrls } from '#lib/markdown/urls'
 import { paths } from '#lib/paths'
 import type { UrlLookup } from '#lib/resources/suggestions/rules'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
-type Props = { action: string; typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
+type Props = { typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
 
-/** Asks for a resource's URL, and submits it to the page at `action`, which looks up its title and author. */
-export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Props): ReactNode {
+/** Asks for a link, and leads to the form that adds or suggests it. A pasted link needs no press of the button. */
+export function UrlLookupForm({ typed, errors, variant = 'primary' }: Props): ReactNode {
   return (
-    <form key={typed} method="get" action={action} className="grid max-w-[46rem] justify-items-start gap-4">
+    <form key={typed} method="get" action={paths.suggest()} className="grid max-w-[46rem] justify-items-start gap-4">
       <div className="w-full">
         <TextInput
           scope="address"
@@ -21,18 +24,25 @@ export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Pr
           inputMode="url"
           autoCapitalize="none"
           label={t('Paste a link')}
-          hint={t('We’ll fill in the title and author if we can.')}
+          hint={t('We’ll look up its title and author right away.')}
           placeholder="https://"
           defaultValue={typed}
           errors={errors}
+          onInput={submitIfLinkWasPasted}
           required
         />
       </div>
-      <Button type="submit" variant={variant}>
-        {t('Continue')}
-      </Button>
+      <SubmitButton variant={variant}>{t('Continue')}</SubmitButton>
     </form>
   )
+}
+
+function submitIfLinkWasPasted({ nativeEvent, currentTarget: input }: SyntheticEvent<HTMLInputElement>): void {
+  if (!(nativeEvent instanceof InputEvent) || nativeEvent.isComposing) return
+
+  // The clipboard of a phone's keyboard doesn't report a paste, but inserts all its text at once.
+  const inserted = nativeEvent.inputType === 'insertFromPaste' ? input.value : (nativeEvent.data ?? '')
+  if (findUrls(inserted).length > 0) input.form?.requestSubmit()
 }
 
 /** The result of looking up a URL. Renders nothing if the URL is new and its page could be read. */
@@ -52,7 +62,7 @@ export function UrlLookupNotice({ found }: { found: UrlLookup }): ReactNode {
       </Notice>
     )
   return found.read ? null : (
-    <Notice title={t('We couldn’t read that page.')} className="mb-8">
+    <Notice title={t('We couldn’t read that page.')} className="mb-4">
       {t('Fill in its title yourself.')}
     </Notice>
   )

@@ -93,6 +93,9 @@ export type AuditActions = {
   'resource-removed': { subject: 'library' }
   'resource-merged': { subject: 'library' }
   'tag-saved': { subject: 'library' }
+  'tag-renamed': { subject: 'library'; detail: { tags: string[] } }
+  'tag-merged': { subject: 'library'; detail: { tags: string[] } }
+  'tag-deleted': { subject: 'library'; detail: { tags: string[] } }
   'link-check-started': { subject: 'library' }
   'link-check-stopped': { subject: 'library' }
   'address-declined': { subject: 'library' }

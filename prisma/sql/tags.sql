@@ -3,6 +3,13 @@ CREATE FUNCTION tag_key(name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PA
   SELECT left(regexp_replace(lower(name), '[ /-]+', '-', 'g'), 80)
 $$;
 
+-- The key that a name stands for today: that of its successor, if the tag was renamed or merged and is not in use again.
+CREATE FUNCTION current_tag_key(wanted text) RETURNS text LANGUAGE plpgsql STABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+DECLARE own text := tag_key(wanted);
+BEGIN
+  RETURN coalesce((SELECT "key" FROM "Tag" WHERE "key" = own), (SELECT "successorKey" FROM "FormerTag" WHERE "key" = own), own);
+END $$;
+
 -- The tags of a draft are not public, so it has no keys.
 CREATE FUNCTION tag_keep_keys() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
 BEGIN

@@ -191,6 +191,7 @@ async function aLibrary({ ofDraft }: Pictures): Promise<void> {
   }
   await db().resource.create({ data: { ...paper, url: 'https://example.org/old' } })
   await db().resource.update({ where: { id: paper.id }, data: { url: 'https://example.org/time' } })
+  await db().formerTag.create({ data: { key: 'watches', successorKey: 'clocks' } })
   await db().declinedAddress.create({ data: { url: 'https://example.org/PRIVATE-declined' } })
   await transaction(async (tx) => {
     await fillInTagDefinitions(tx, [

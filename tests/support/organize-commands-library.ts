@@ -2,6 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { addLinkOfNotes } from '#lib/notes/links-for-library'
 import {
   addResource,
   dismissSuggestedUrl,
@@ -18,8 +19,9 @@ import {
   decideSuggestionFolder,
   suggestResource,
 } from '#lib/resources/suggestions/suggestions'
-import { saveTag } from '#lib/resources/tags/tags'
+import { deleteTag, saveTag } from '#lib/resources/tags/commands'
 import { aMember, aPerson, valued } from './factories.ts'
+import { notesOn } from './mentions.ts'
 import type { Case } from './organize-commands.ts'
 
 const anyId = () => ({ asymmetricMatch: (given: unknown) => typeof given === 'string' && given.length === 36 })
@@ -82,6 +84,15 @@ export const libraryCommands: Record<string, () => Promise<Case>> = {
     valued(await addResource(await aMember('Ole', 'organizer'), { ...aResource, tags: ['raft'] }))
     const run = (actor: Actor) => saveTag(actor, 'raft', { definition: 'A protocol.', revision: 0 })
     return { run, act: 'tag-saved', subjectId: null, again: 'ok, again' }
+  },
+  deleteTag: async () => {
+    valued(await addResource(await aMember('Ole', 'organizer'), { ...aResource, tags: ['raft'] }))
+    return { run: (actor) => deleteTag(actor, 'raft', 0), act: 'tag-deleted', subjectId: null, again: 'no-such-tag' }
+  },
+  addLinkOfNotes: async () => {
+    await notesOn('2026-04-01', '[Raft](https://example.org/raft)')
+    const run = (actor: Actor) => addLinkOfNotes(actor, 'https://example.org/raft')
+    return { run, act: 'resource-added', subjectId: anyId(), again: 'ok' }
   },
   startLinkCheck: async () => ({ run: startLinkCheck, act: 'link-check-started', subjectId: null, again: 'ok, again' }),
   stopLinkCheck: async () => {

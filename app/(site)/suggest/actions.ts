@@ -5,14 +5,29 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
+import { addResource } from '#lib/resources/commands-resources'
 import { suggestionBody } from '#lib/resources/library/schema'
 import { suggestResource } from '#lib/resources/suggestions/suggestions'
+import type { Failure } from '#lib/result'
 
 /** Suggests a resource. If the library has that URL already, the next page links to the resource. */
 export async function suggest(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, suggestionBody, {
     command: suggestResource,
     done: () => redirectWithConfirmation(paths.suggest(), 'suggested'),
-    refused: (state, { url }) => (state.failure.code === 'already-in-library' ? redirect(paths.suggest(url)) : state),
+    refused: showIfInLibrary,
   })
+}
+
+/** Adds an organizer's link to the library at once. */
+export async function addLink(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, suggestionBody, {
+    command: addResource,
+    done: () => redirectWithConfirmation(paths.organizeLibrary(), 'link-added'),
+    refused: showIfInLibrary,
+  })
+}
+
+function showIfInLibrary(state: FormState & { failure: Failure }, { url }: { url: string }): FormState {
+  return state.failure.code === 'already-in-library' ? redirect(paths.suggest(url)) : state
 }

@@ -3,55 +3,92 @@ import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { ResourceForm } from '#components/resources/resource-form.tsx'
+import { SuggestionForm } from '#components/resources/suggestion-form.tsx'
 import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup-form.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { Actor, Member } from '#lib/auth/actor'
+import { currentActor } from '#lib/http/current-request'
+import { getLinkOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
+import { mayEditLibrary } from '#lib/resources/library/policy'
+import type { PrefilledResource } from '#lib/resources/suggestions/rules'
 import { getOwnSuggestions, lookUpUrlForSuggestionForm } from '#lib/resources/suggestions/suggestions'
+import { getTagNames } from '#lib/resources/tags/tags'
 import { t } from '#lib/translation/t'
-import { suggest } from './actions.ts'
+import { addLink, suggest } from './actions.ts'
+import { returnPathWith, sharedTextOf } from './shared-link.ts'
 
-export const generateMetadata = (): Metadata => ({ title: t('Suggest a link'), robots: { index: false } })
+const titleFor = (actor: Actor) => (mayEditLibrary(actor) ? t('Add a link') : t('Suggest a link'))
 
+export async function generateMetadata(): Promise<Metadata> {
+  return { title: titleFor(await currentActor()), robots: { index: false } }
+}
+
+/** Takes a pasted or shared link. A member suggests it, and an organizer adds it at once. */
 export default async function SuggestPage({ searchParams }: PageProps<'/suggest'>): Promise<ReactNode> {
-  const { url, done } = await searchParams
-  const typed = typeof url === 'string' ? url : ''
-  const actor = await requireMember(paths.suggest(typed))
+  const asked = await searchParams
+  const typed = sharedTextOf(asked)
+  const actor = await requireMember(returnPathWith(typed))
   const [found, waiting] = await Promise.all([
     typed ? lookUpUrlForSuggestionForm(actor, typed) : null,
     getOwnSuggestions(actor),
   ])
+  const link = found?.ok && found.value.is === 'new' ? found.value.values : null
+
   return (
-    <Page width="text" className="group/organize">
-      <SuccessNotice done={done} />
+    <Page width="text" tight className="group/organize">
+      <SuccessNotice done={asked.done} />
       <PageHeader
+        className="max-sm:mb-4"
         kicker={<TextLink href={paths.resources()}>{t('Library')}</TextLink>}
-        title={t('Suggest a link')}
-        lead={t('An organizer looks at it first. The library won’t show your name.')}
+        title={titleFor(actor)}
       />
-      {found?.ok ? <UrlLookupNotice found={found.value} /> : null}
-      {found?.ok && found.value.is === 'new' ? (
-        <ResourceForm
-          key={typed}
-          who={actor.id}
-          action={suggest}
-          values={{ id: 'new', ...found.value.values }}
-          button={t('Suggest it')}
-          isSuggestion
-        />
+      {link ? (
+        <NewLink actor={actor} link={link} />
       ) : (
-        <UrlLookupForm
-          action={paths.suggest()}
-          typed={found?.ok ? '' : typed}
-          errors={found && !found.ok ? [found.failure.message] : undefined}
-        />
+        <>
+          {found?.ok ? <UrlLookupNotice found={found.value} /> : null}
+          <UrlLookupForm
+            typed={found?.ok ? '' : typed.replaceAll('\n', ' ')}
+            errors={found && !found.ok ? [found.failure.message] : undefined}
+          />
+        </>
       )}
+      <p className="mt-4 text-fine text-muted">
+        {mayEditLibrary(actor)
+          ? t('Everyone can see it as soon as you add it.')
+          : t('An organizer looks at it first. The library won’t show your name.')}
+      </p>
       {waiting.length > 0 ? (
         <Section title={t('Waiting for an organizer')}>
           <OwnSuggestions suggestions={waiting} />
         </Section>
       ) : null}
     </Page>
+  )
+}
+
+/** The form for a link that is not in the library. For an organizer, it starts with what published notes say about it. */
+async function NewLink({ actor, link }: { actor: Member; link: PrefilledResource }): Promise<ReactNode> {
+  const [ofNotes, existingTags] = await Promise.all([getLinkOfNotes(actor, link.url), getTagNames(actor)])
+  const values = { ...link, title: ofNotes?.title || link.title, line: link.line || ofNotes?.line || '' }
+  const isOrganizer = mayEditLibrary(actor)
+
+  return (
+    <>
+      <p dir="ltr" className="fact mb-4 truncate text-muted">
+        {link.url}
+      </p>
+      <UrlLookupNotice found={{ is: 'new', values, read: values.title !== '' }} />
+      <SuggestionForm
+        key={link.url}
+        who={actor.id}
+        action={isOrganizer ? addLink : suggest}
+        values={values}
+        existingTags={existingTags}
+        button={isOrganizer ? t('Add to library') : t('Suggest it')}
+      />
+    </>
   )
 }

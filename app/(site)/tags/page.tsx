@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
+import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AdoptionCurve } from '#components/resources/adoption-curve.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -22,10 +23,12 @@ export const generateMetadata = (): Metadata => ({
 
 export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Promise<ReactNode> {
   const actor = await currentActor()
-  const { placed, tags, page, pages } = await getTags(actor, pageNumber.parse((await searchParams).page))
+  const asked = await searchParams
+  const { placed, tags, page, pages } = await getTags(actor, pageNumber.parse(asked.page))
   const mayPlace = mayEditLibrary(actor) && tags.length > 0
   return (
     <Page>
+      {mayEditLibrary(actor) ? <SuccessNotice done={asked.done} /> : null}
       <PageHeader kicker={<BackLink to={[[t('Library'), paths.resources()]]} />} title={t('Tags')} />
       <div>
         {page === 1 && (placed.length > 0 || mayPlace) ? (

@@ -11,6 +11,7 @@ import { LinkProblemsNotice } from '#components/resources/link-problems-notice.t
 import { PendingSuggestionsNotice } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { countLinksToReview } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { parseLibraryQuery } from '#lib/resources/library/schema-library'
@@ -18,7 +19,6 @@ import { hasLibraryFilters } from '#lib/resources/library/view-library'
 import { getDeadLinkReport } from '#lib/resources/link-check/link-check'
 import { getBrokenLinks } from '#lib/resources/mentions/queries'
 import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
-import { countWaitingSuggestions } from '#lib/resources/suggestions/suggestions'
 import { filterListBySearch } from '#lib/search/queries'
 import { t } from '#lib/translation/t'
 
@@ -37,7 +37,7 @@ export default async function OrganizeLibraryPage({
   const [library, choices, waiting, checks, broken] = await Promise.all([
     getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
     getLibraryFilterOptions(actor),
-    countWaitingSuggestions(actor),
+    countLinksToReview(actor),
     getDeadLinkReport(actor),
     getBrokenLinks(actor),
   ])

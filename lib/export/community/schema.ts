@@ -336,6 +336,7 @@ export const recordSchemas = {
     publishedAt: instant.nullable(),
   }),
   tags: z.object({ name: shortText, definition: text, source: url.nullable(), stage: z.enum(stageOrder).nullable() }),
+  'former-tags': z.object({ key: shortText, successorKey: shortText.nullable() }),
   'declined-links': z.object({ url, declinedAt: instant }),
   pictures: z.object({ id, width: count.min(1), height: count.min(1) }),
 }
@@ -348,7 +349,7 @@ export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 export const listNames = Object.keys(recordSchemas) as ListName[]
 
 /** The JSON lists that exports of earlier releases lack. */
-export const optionalLists: readonly ListName[] = ['retired-emails', 'invitations']
+export const optionalLists: readonly ListName[] = ['retired-emails', 'invitations', 'former-tags']
 
 // Not translated: SQL.
 export const sqlTables = {
@@ -374,6 +375,7 @@ export const sqlTables = {
   resources: 'Resource',
   pages: 'Entry',
   tags: 'Tag',
+  'former-tags': 'FormerTag',
   'declined-links': 'DeclinedAddress',
   pictures: 'Picture',
 } as const satisfies Record<ListName, string>

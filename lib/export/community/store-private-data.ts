@@ -133,6 +133,7 @@ const listQueries: Record<ListName, ListQuery> = {
   },
   pages: { order: '"slug" COLLATE "C"', fields: { boundLinks: boundLinks('page', 'id') }, tree: ['markdown', 'tree'] },
   tags: { order: '"key" COLLATE "C"', rest: `WHERE "definition" <> '' OR "stage" IS NOT NULL OR "source" IS NOT NULL` },
+  'former-tags': { order: '"key" COLLATE "C"' },
   'declined-links': { order: '"url" COLLATE "C"' },
   pictures: { order: '"id"' },
 }

@@ -199,6 +199,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   await fillInTagDefinitions(tx, lists.tags)
   const resources = withUniqueSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
   await store.insertRows(tx, {
+    FormerTag: lists['former-tags'],
     DeclinedAddress: lists['declined-links'],
     Resource: resources.map(({ formerKeys: _former, mergedKeys: _merged, ...resource }) => resource),
     LibraryKey: resources.flatMap(({ id, formerKeys, mergedKeys }) => [

@@ -13,7 +13,7 @@ export const personName = label(tField('Your name'), 60).describe('The name that
 export const returnPath = optional(
   z
     .string()
-    .max(200)
+    .max(1000)
     .regex(/^(?!.*\/(?:[/.]|%2e))\/[\x21-\x5b\x5d-\x7e]*$/i),
 )
   .catch(undefined)

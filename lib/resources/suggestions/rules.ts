@@ -92,7 +92,7 @@ function formatAuthors(authors: readonly string[]): string {
   return authors.join(authors.some((author) => author.includes(',')) ? '; ' : ', ')
 }
 
-function cleanAndTruncateForField(text: string, most: number): string {
+export function cleanAndTruncateForField(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line
   return prose(() => '', most, 'one')

@@ -21,6 +21,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { withoutTrackingParameters } from '#lib/tracking'
 import { t } from '#lib/translation/t'
 import {
+  cleanAndTruncateForField,
   type PageMetadata,
   parsePageMetadata,
   type Suggestion,
@@ -28,6 +29,7 @@ import {
   type UrlLookup,
 } from './rules.ts'
 import { guessResourceKind } from './rules-guess-kind.ts'
+import { parsePastedLink } from './rules-pasted-link.ts'
 
 /** The most pending suggestions that one member can have. */
 export const maxPendingSuggestions = 20
@@ -97,8 +99,8 @@ const byMembers = { personId: { not: null } }
 const byImports = { personId: null }
 
 /**
- * Reports whether a URL is already in the library or suggested. For a new URL, fetches the web page to prefill the
- * form; if that fails, the fields stay empty.
+ * Reports whether the link in a pasted text is already in the library or suggested. For a new one, fetches the web page
+ * to prefill the form. If that fails, the words that came with the link are its title.
  */
 export async function lookUpUrlForSuggestionForm(
   actor: Actor,
@@ -106,8 +108,11 @@ export async function lookUpUrlForSuggestionForm(
   reach?: Partial<FetchLimits>,
 ): Promise<Result<UrlLookup>> {
   if (actor.kind !== 'member') return signInFirst()
-  const parsed = urlBody.safeParse({ url: typed })
+
+  const pasted = parsePastedLink(typed)
+  const parsed = urlBody.safeParse({ url: pasted?.url ?? typed })
   if (!parsed.success) return fail('invalid', 'bad-address', parsed.error.issues[0]?.message ?? '')
+
   const { url } = parsed.data
   const known = await findResourceByUrl(db(), url)
   if (known) return ok({ is: 'in-library', slug: known.slug, title: known.title })
@@ -118,12 +123,10 @@ export async function lookUpUrlForSuggestionForm(
     const values = { url, title, kind, line, author: author ?? '', year: String(year ?? ''), tags: tags.join(', ') }
     return ok({ is: 'new', values, read: true })
   }
+
   const facts = (await limitExternalFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
-  return ok({
-    is: 'new',
-    values: { url, kind: guessResourceKind(url, facts.title), ...facts },
-    read: facts.title !== '',
-  })
+  const title = facts.title || cleanAndTruncateForField(pasted?.title ?? '', 200)
+  return ok({ is: 'new', values: { ...facts, url, title, kind: guessResourceKind(url, title) }, read: title !== '' })
 }
 
 const emptyMetadata: PageMetadata = { title: '', author: '', year: '' }
@@ -145,8 +148,8 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
 }
 
 /**
- * Reads the oldest pending suggestions of members and imports, and the latest links in published notes that are not in
- * the library. With `folder`, `ofImports` are those of that folder. Only for organizers.
+ * Reads the oldest pending suggestions of members and imports. With `folder`, `ofImports` are those of that folder. Only
+ * for organizers.
  */
 export async function getSuggestions(
   actor: Actor,
@@ -158,16 +161,14 @@ export async function getSuggestions(
     folders: SuggestionFolder[]
     ofMembers: Suggestion[]
     ofImports: Suggestion[]
-    ofNotes: LinkNotInLibrary[]
   }>
 > {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const [waiting, imported, ofMembers, ofImports, ofNotes, folders] = await Promise.all([
+  const [waiting, imported, ofMembers, ofImports, folders] = await Promise.all([
     countSuggestions(db(), byMembers),
     countSuggestions(db(), byImports),
     listSuggestions(db(), byMembers, shown),
     folder ? listSuggestions(db(), { folder }, shownOfFolder) : listSuggestions(db(), byImports, shown),
-    listSuggestedLinksOfNotes(db()),
     db().suggestion.groupBy({ by: 'folder', where: inFolder(), _count: true, orderBy: { folder: 'asc' } }),
   ])
   return ok({
@@ -176,16 +177,18 @@ export async function getSuggestions(
     folders: folders.map((row) => ({ name: row.folder ?? '', count: row._count })),
     ofMembers,
     ofImports,
-    ofNotes,
   })
 }
 
-async function listSuggestedLinksOfNotes(tx: Tx): Promise<LinkNotInLibrary[]> {
-  const isExcluded = await readExcludedUrlMatcher(tx)
+/** The latest links in published notes that are not in the library. Empty unless the actor is an organizer. */
+export async function getSuggestedLinksOfNotes(actor: Actor): Promise<LinkNotInLibrary[]> {
+  if (!mayEditLibrary(actor)) return []
+
+  const isExcluded = await readExcludedUrlMatcher(db())
 
   // No one can dismiss the links that are left out, so read past them, or they would fill the list over time.
   for (let limit = shown; ; limit *= 4) {
-    const links = await listLinksNotInLibrary(tx, limit)
+    const links = await listLinksNotInLibrary(db(), limit)
     const suggested = links.filter((link) => urlBody.safeParse(link).success && !isExcluded(link.url))
     if (suggested.length >= shown || links.length < limit) return suggested.slice(0, shown)
   }

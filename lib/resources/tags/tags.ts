@@ -1,47 +1,20 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit-log'
-import { db, type Tx, transaction } from '#lib/db/client'
+import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { perLanguage } from '#lib/language'
-import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
-import { mayEditLibrary } from '#lib/resources/library/policy'
 import { listLibraryItems } from '#lib/resources/library/store-library'
 import { type LibraryKind, libraryKindOrder, libraryKinds } from '#lib/resources/library/view-library'
-import { editConflict, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { byName } from '#lib/unicode'
-import type { TagInput } from './schema.ts'
-import {
-  type CurveStage,
-  type Discussion,
-  parseAdoptionStage,
-  type TagItem,
-  type TagPage,
-  type TagView,
-} from './view.ts'
-
-/** Saves a tag's definition and its stage on the adoption curve. Fails if the tag has changed since `revision`. */
-export async function saveTag(actor: Actor, name: string, input: TagInput): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const { definition, source = null, stage = null, revision } = input
-  return transaction(async (tx) => {
-    const tag = await readTag(tx, searchText.parse(name))
-    if (!tag) return fail('not-found', 'no-such-tag', t('Nothing in the library has that tag anymore.'))
-    if (!(await updateTag(tx, tag.key, revision, { definition, source, stage })))
-      return editConflict(
-        t('Someone else just saved this tag.'),
-        t('Check the marked fields: saving again replaces theirs with yours.'),
-      )
-    await recordAuditEntry(tx, actor, { act: 'tag-saved', subject: 'library' })
-    return ok(null)
-  })
-}
+import { isFormerTag, readTag, withStage } from './store.ts'
+import type { Discussion, FoundTag, TagFields, TagItem, TagPage, TagView } from './view.ts'
 
 const tagsPerPage = 120
 const discussionsShown = 8
 const itemsShown = 6
+const namesOffered = 300
 
 /** The kinds of library items that have their own section on a tag's page. All other kinds share a final section. */
 const featured: readonly LibraryKind[] = ['page', 'talk', 'interview']
@@ -50,9 +23,24 @@ const sections = perLanguage(() => [
   { title: t('From the library'), kind: undefined, kinds: libraryKindOrder.filter((kind) => !featured.includes(kind)) },
 ])
 
-/** A tag by any of its spellings; null if there is none. */
-export async function getTag(_actor: Actor, name: string): Promise<TagView | null> {
+/** A tag by any of its spellings or former names; null if there is none. */
+export async function getTag(_actor: Actor, name: string): Promise<FoundTag | null> {
   return readTag(db(), searchText.parse(name))
+}
+
+/** Whether this was the name of a tag that is gone: organizers deleted it, or nothing has its successor anymore. */
+export async function getIsDeletedTag(actor: Actor, name: string): Promise<boolean> {
+  return (await isFormerTag(db(), searchText.parse(name))) && (await getTag(actor, name)) === null
+}
+
+/** The names that a tags field offers, most used first. */
+export async function getTagNames(_actor: Actor): Promise<string[]> {
+  const tags = await db().tag.findMany({
+    select: { name: true },
+    orderBy: [{ uses: 'desc' }, { key: 'asc' }],
+    take: namesOffered,
+  })
+  return tags.map(({ name }) => name)
 }
 
 /** The most used tags, sorted by name. */
@@ -84,17 +72,6 @@ export async function getTags(
 
 const itemColumns = { key: true, name: true, stage: true, uses: true } as const
 
-const withStage = <Row extends { stage: string | null }>({ stage, ...row }: Row) => ({
-  ...row,
-  stage: parseAdoptionStage(stage),
-})
-
-async function readTag(tx: Tx, name: string): Promise<TagView | null> {
-  const [row] = await tx.$queryRaw<TagView[]>`
-    SELECT "key", "name", "stage", "uses", "definition", "source", "revision" FROM "Tag" WHERE "key" = tag_key(${name})`
-  return row ? withStage(row) : null
-}
-
 /** The most used tags, sorted by name. */
 export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagItem, 'stage'>[]> {
   return tx.$queryRaw`
@@ -113,14 +90,6 @@ async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> 
 async function listTagsOnAdoptionCurve(tx: Tx): Promise<TagItem[]> {
   const where = { stage: { not: null } }
   return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).sort(byName).map(withStage)
-}
-
-type TagFields = { definition: string; source: string | null; stage: CurveStage | null }
-
-/** Updates a tag. Returns false if it was deleted, or was saved with different values since `revision`. */
-async function updateTag(tx: Tx, key: string, revision: number, fields: TagFields): Promise<boolean> {
-  const where = { key, OR: [{ revision }, fields] }
-  return (await tx.tag.updateMany({ where, data: { ...fields, revision: { increment: 1 } } })).count === 1
 }
 
 /** Fills in the definition (with its source) and the stage of tags that lack them. Creates tags that don't exist. */

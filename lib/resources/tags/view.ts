@@ -28,6 +28,12 @@ export type TagItem = { key: string; name: string; stage: CurveStage | null; use
 /** A tag with what organizers wrote about it. `source` is the URL that the definition is based on. */
 export type TagView = TagItem & { definition: string; source: string | null; revision: number }
 
+/** A tag that was looked up by a name. */
+export type FoundTag = TagView & { isByFormerName: boolean }
+
+/** What organizers can change about a tag. */
+export type TagFields = Pick<TagView, 'name' | 'definition' | 'source' | 'stage'>
+
 /** A topic in published notes that has the tag, or the whole notes if `topic` is null. `day` is the event's date. */
 export type Discussion = {
   event: { slug: string; title: string }

@@ -23,7 +23,7 @@ import { seriesInput } from '#tests/support/series'
 const impersonal = new Set([
   ...['Event', 'Series', 'Venue', 'FormerSlug', 'Announcement', 'Board', 'Round', 'Notes', 'NotesTopic'],
   ...['Site', 'SiteText', 'Picture', 'Resource', 'Entry', 'DeclinedAddress', 'Webhook', 'InboundHook'],
-  ...['Mention', 'LibraryKey', 'LinkBinding', 'Tag', 'LinkCheck'],
+  ...['Mention', 'LibraryKey', 'LinkBinding', 'Tag', 'FormerTag', 'LinkCheck'],
   // What organizers wrote. It holds an address only while it is being sent.
   'GuestMessage',
   // The mailbox exists only in local mode.

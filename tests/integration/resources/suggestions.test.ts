@@ -12,6 +12,7 @@ import { getLibrary, getUrlsUnknownToLibrary } from '#lib/resources/queries-libr
 import {
   approveSuggestion,
   getOwnSuggestions,
+  getSuggestedLinksOfNotes,
   getSuggestions,
   lookUpUrlForSuggestionForm,
   maxPendingSuggestions,
@@ -45,6 +46,13 @@ describe('looking up an address', () => {
       ...{ is: 'new', read: true },
       values: { url, kind: 'article', title: 'Tea', author: 'Ana', year: '' },
     })
+  })
+
+  it('takes the words before a link as its title, unless the page has one', async () => {
+    const titleAt = async ({ url }: { url: string }) =>
+      valued(await lookUpUrlForSuggestionForm(mia, `“Worth a read” ${url}/tea.`, onlyLoopback))
+    expect(await titleAt(await aBlog())).toMatchObject({ values: { title: 'Tea' } })
+    expect(await titleAt(await aBlog(404))).toMatchObject({ read: true, values: { title: 'Worth a read' } })
   })
 
   it('leaves the form empty for an error page, for a private address, and after too many', async () => {
@@ -130,9 +138,7 @@ it('suggests the links of published notes, and those of boards only if they are 
   await aPaper('Added', `${urls[1]}?utm_source=x`)
   valued(await dismissSuggestedUrl(olga, `${urls[2]}/`))
   valued(await suggestResource(mia, said(urls[3])))
-  expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([
-    { url: urls[0], label: 'The Tail', topic: 'Latency' },
-  ])
+  expect(await getSuggestedLinksOfNotes(olga)).toMatchObject([{ url: urls[0], label: 'The Tail', topic: 'Latency' }])
   expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([urls[4]])
 })
 
@@ -146,7 +152,7 @@ it('suggests no link to a call, a seat or a board, however many there are', asyn
   expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([paper])
 
   await notesOn('2026-04-01', `## Latency\n\n${urls.join('\n\n')}`)
-  expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([{ url: paper }])
+  expect(await getSuggestedLinksOfNotes(olga)).toMatchObject([{ url: paper }])
 })
 
 it.each(['feedback', 'unsubscribe', 'sign-in/link'])('suggests no personal link to /%s', async (path) => {
@@ -155,5 +161,5 @@ it.each(['feedback', 'unsubscribe', 'sign-in/link'])('suggests no personal link 
   expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([article])
 
   await notesOn('2026-04-01', `## Latency\n\n${urls.join('\n\n')}`)
-  expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([{ url: article }])
+  expect(await getSuggestedLinksOfNotes(olga)).toMatchObject([{ url: article }])
 })

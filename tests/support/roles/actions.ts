@@ -261,6 +261,18 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: signedIn,
     send: () => ({ url: 'https://example.org/aside', title: 'A row of roles', kind: 'talk' }),
   },
+  '(site)/suggest/actions.ts addLink': {
+    cells: organizersOnly,
+    send: () => ({ url: 'https://example.org/added', title: 'A link of roles', kind: 'talk' }),
+  },
+  'organize/library/suggestions/actions.ts addFromNotes': {
+    cells: organizersOnly.replace('done', 'no-such-suggestion'),
+    send: ({ unknown }) => ({ url: `https://example.org/${unknown}` }),
+  },
+  'organize/library/tags/[tag]/actions.ts removeTag': {
+    cells: organizersOnly.replace('done', 'no-such-tag'),
+    send: ({ unknown }) => ({ tag: unknown, revision: '0' }),
+  },
   'organize/library/suggestions/actions.ts approve': {
     cells: organizersOnly.replace('done', 'no-such-suggestion'),
     send: ({ unknown }) => ({ id: unknown }),

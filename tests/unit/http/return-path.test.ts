@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { returnPath } from '#lib/people/person/schema'
 
-it.each(['/', '/events/a-b/board', '/organize?done=created#x', '/a.b/c..d', `/${'x'.repeat(199)}`])(
+it.each(['/', '/events/a-b/board', '/organize?done=created#x', '/a.b/c..d', `/${'x'.repeat(999)}`])(
   'leads to %s',
   (to) => expect(returnPath.parse(to)).toBe(to),
 )
@@ -21,6 +21,6 @@ it.each([
   '/a b',
   '/café',
   'https://evil.example',
-  `/${'x'.repeat(200)}`,
+  `/${'x'.repeat(1000)}`,
   ['/a', '/b'],
 ])('never leads to %j', (to) => expect(returnPath.parse(to)).toBeUndefined())

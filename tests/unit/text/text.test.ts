@@ -230,7 +230,7 @@ it.each([
   ['/a\u0000b', undefined],
   ['/☃', undefined],
   ['/a\ud800', undefined],
-  [`/${'a'.repeat(500)}`, undefined],
+  [`/${'a'.repeat(1000)}`, undefined],
   [7, undefined],
 ])('reads the return path %j as %j', (typed, path) => expect(returnPath.parse(typed)).toBe(path))
 

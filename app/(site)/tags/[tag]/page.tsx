@@ -1,4 +1,5 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
@@ -10,12 +11,13 @@ import { DiscussionList, TagDefinition } from '#components/resources/tag-definit
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/http/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import type { LibraryKind } from '#lib/resources/library/view-library'
-import { getTag, getTagPage } from '#lib/resources/tags/tags'
+import { getIsDeletedTag, getTag, getTagPage } from '#lib/resources/tags/tags'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/tags/[tag]'>
@@ -35,12 +37,17 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function TagPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
-  const tag = await getCachedTag((await params).tag)
+  const asked = (await params).tag
+  const tag = await getCachedTag(asked)
+  // Both redirects are temporary, because a former name can come into use again.
+  if (!tag && (await getIsDeletedTag(actor, decodePathParam(asked)))) redirect(paths.tags())
   if (!tag) return notFoundPage(t('Nothing in our library has that tag.'))
+  if (tag.isByFormerName) redirect(paths.tag(tag.key))
+
   const { discussions, shelves } = await getTagPage(actor, tag)
   const mayEdit = mayEditLibrary(actor)
   return (
-    <Page>
+    <Page width={tag.stage ? 'wide' : 'text'}>
       {mayEdit ? <SuccessNotice done={(await searchParams).done} /> : null}
       <PageHeader
         kicker={
@@ -53,27 +60,36 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         }
         title={tag.name}
         actions={
-          mayEdit ? (
-            <ButtonLink href={paths.organizeTag(tag.key)} variant="secondary">
-              {t('Edit')}
-            </ButtonLink>
-          ) : null
+          <>
+            {tag.uses > 0 ? (
+              <ButtonLink href={paths.resources(undefined, { tag: tag.key })} variant="secondary">
+                {t('{count, plural, one {See it in the library} other {See all # in the library}}', {
+                  count: tag.uses,
+                })}
+              </ButtonLink>
+            ) : null}
+            {mayEdit ? (
+              <ButtonLink href={paths.organizeTag(tag.key)} variant="secondary">
+                {t('Edit')}
+              </ButtonLink>
+            ) : null}
+          </>
         }
       />
-      <div className="grid items-start gap-x-12 gap-y-8 md:grid-cols-[minmax(0,1fr)_18rem] md:grid-rows-[auto_1fr]">
+      <div
+        className={cx(
+          'grid items-start gap-x-12 gap-y-8',
+          tag.stage && 'md:grid-cols-[minmax(0,1fr)_18rem] md:grid-rows-[auto_1fr]',
+        )}
+      >
         <TagDefinition tag={tag} />
-        <div className="grid gap-4 md:row-span-2">
-          <Card as="section">
+        {tag.stage ? (
+          <Card as="section" className="md:col-start-2 md:row-span-2 md:row-start-1">
             <h2 className="eyebrow mb-3">{t('Place on the adoption curve')}</h2>
             <AdoptionStage stage={tag.stage} />
           </Card>
-          {tag.uses > 0 ? (
-            <ButtonLink href={paths.resources(undefined, { tag: tag.key })} variant="secondary">
-              {t('{count, plural, one {See it in the library} other {See all # in the library}}', { count: tag.uses })}
-            </ButtonLink>
-          ) : null}
-        </div>
-        <div className="min-w-0">
+        ) : null}
+        <div className={cx('min-w-0', !tag.definition && 'md:row-span-2')}>
           {discussions.length > 0 ? (
             <Section title={t('Latest discussions')}>
               <DiscussionList discussions={discussions} />

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
+import { addLinkOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { folderDecision, urlBody } from '#lib/resources/library/schema'
@@ -14,6 +15,14 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
   return runForm(form, z.object({ id: z.string().default('') }), {
     command: (actor, { id }) => approveSuggestion(actor, id),
     done: () => redirectWithConfirmation(pageOf(form), 'suggestion-approved'),
+  })
+}
+
+/** Adds a link from published notes to the library. */
+export async function addFromNotes(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, urlBody, {
+    command: (actor, { url }) => addLinkOfNotes(actor, url),
+    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'link-added'),
   })
 }
 

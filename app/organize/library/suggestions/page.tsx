@@ -11,11 +11,12 @@ import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/s
 import { BackLink } from '#components/ui/back-link.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
+import { getLinksOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { folderDecision } from '#lib/resources/library/schema'
 import { getSuggestions } from '#lib/resources/suggestions/suggestions'
 import { t } from '#lib/translation/t'
-import { approve, decideFolder, setAside } from './actions.ts'
+import { addFromNotes, approve, decideFolder, setAside } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: suggestions'), robots: { index: false } })
 
@@ -27,7 +28,7 @@ export default async function SuggestionsPage({
   const wanted = folderDecision.shape.folder.safeParse(query.folder).data
   const suggestions = await getSuggestions(actor, wanted)
   if (!suggestions.ok) return refusedPage(suggestions.failure)
-  const { waiting, imported, ofMembers, ofImports, ofNotes, folders } = suggestions.value
+  const { waiting, imported, ofMembers, ofImports, folders } = suggestions.value
   const folder = folders.find(({ name }) => name === wanted)
   if (wanted && !folder) redirect(paths.organizeSuggestions())
   if (folder)
@@ -46,7 +47,7 @@ export default async function SuggestionsPage({
         </div>
       </Page>
     )
-  const pasted = await getNewUrlsFromNotes(actor)
+  const [ofNotes, pasted] = await Promise.all([getLinksOfNotes(actor), getNewUrlsFromNotes(actor)])
   const ofBoards = pasted.ok ? pasted.value : []
   return (
     <Page className="group/organize">
@@ -71,12 +72,12 @@ export default async function SuggestionsPage({
           </Section>
         ) : null}
         {ofNotes.length > 0 ? (
-          <Section title={t('Links from notes')}>
-            <SuggestedLinksFromNotes links={ofNotes} decline={setAside} />
+          <Section title={t('Links from notes')} aside={ofNotes.length}>
+            <SuggestedLinksFromNotes links={ofNotes} add={addFromNotes} decline={setAside} />
           </Section>
         ) : null}
         {ofBoards.length > 0 ? (
-          <Section title={t('Links from boards')}>
+          <Section title={t('Links from boards')} aside={ofBoards.length}>
             <LinksFromBoardNotesTable addresses={ofBoards} decline={setAside} />
           </Section>
         ) : null}

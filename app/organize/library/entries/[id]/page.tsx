@@ -15,6 +15,7 @@ import { textRefOfLibraryPage } from '#lib/notes/editing/view-library-page-ref'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { getEntryForEditor } from '#lib/resources/queries'
+import { getTagNames } from '#lib/resources/tags/tags'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 import { writeEntry } from './actions.ts'
@@ -45,6 +46,7 @@ export default async function EditEntryPage({
             who={actor.id}
             action={writeEntry}
             values={newEntryFormValues(today)}
+            existingTags={await getTagNames(actor)}
             history={history}
             status="draft"
           />
@@ -79,6 +81,7 @@ export default async function EditEntryPage({
           who={actor.id}
           action={writeEntry}
           values={entryFormValuesOf(entry.value)}
+          existingTags={await getTagNames(actor)}
           status={status}
         />
       </ResetOnSave>

@@ -18,6 +18,7 @@ import { mayEditLibrary } from '#lib/resources/library/policy'
 import { getResourceForEditor } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
 import { lookUpUrlForSuggestionForm } from '#lib/resources/suggestions/suggestions'
+import { getTagNames } from '#lib/resources/tags/tags'
 import { searchText, typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
@@ -55,6 +56,7 @@ export default async function EditResourcePage({
         who={actor.id}
         action={writeResource}
         values={resourceFormValuesOf(resource.value)}
+        existingTags={await getTagNames(actor)}
         button={t('Save')}
       />
       <Section id="merge" title={t('Is it a duplicate?')}>
@@ -93,7 +95,14 @@ async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode>
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
   const values = { id: 'new', kind: 'article', ...known, title: known?.title || title }
   const form = (
-    <ResourceForm key={typed} who={actor.id} action={writeResource} values={values} button={t('Add to library')} />
+    <ResourceForm
+      key={typed}
+      who={actor.id}
+      action={writeResource}
+      values={values}
+      existingTags={await getTagNames(actor)}
+      button={t('Add to library')}
+    />
   )
   return (
     <Page>
@@ -108,7 +117,6 @@ async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode>
       ) : (
         <>
           <UrlLookupForm
-            action={paths.organizeResource('new')}
             typed={found?.ok ? '' : typed}
             errors={found && !found.ok ? [found.failure.message] : undefined}
             variant="secondary"

@@ -3,20 +3,34 @@
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-form-values.ts'
+import { currentActor } from '#lib/http/current-request'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { tagBody } from '#lib/resources/tags/schema'
-import { getTag, saveTag } from '#lib/resources/tags/tags'
+import { deleteTag, saveTag } from '#lib/resources/tags/commands'
+import { tagBody, tagDeletion } from '#lib/resources/tags/schema'
+import { getTag } from '#lib/resources/tags/tags'
 
-/** Saves a tag's definition and its stage on the technology adoption curve, then shows the tag's page. */
+/** Saves, renames or merges a tag, then shows its page. Before a merge, the form gets the other tag's key, and asks. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {
   const { tag = '' } = formValues(form)
   return runForm(form, tagBody, {
     command: (actor, input) => saveTag(actor, tag, input),
-    done: () => redirectWithConfirmation(paths.tag(tag), 'saved'),
+    done: (_input, { key, outcome }) => redirectWithConfirmation(paths.tag(key), outcome),
     stale: async (actor, _input, values) => {
       const theirs = await getTag(actor, tag)
       return theirs && mergeTagEdit(values, tagFormValuesOf(theirs))
     },
+    refused: async ({ failure, values }, { name = '' }) => {
+      const other = failure.code === 'tag-exists' ? await getTag(await currentActor(), name) : null
+      return { failure, values: { ...values, mergeInto: other?.key ?? '' } }
+    },
+  })
+}
+
+/** Deletes a tag, then shows all tags. */
+export async function removeTag(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, tagDeletion, {
+    command: (actor, { tag, revision }) => deleteTag(actor, tag, revision),
+    done: () => redirectWithConfirmation(paths.tags(), 'tag-deleted'),
   })
 }

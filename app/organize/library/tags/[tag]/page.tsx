@@ -1,15 +1,19 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagFormValuesOf } from '#components/resources/tag-form-values.ts'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
-import { getTag } from '#lib/resources/tags/tags'
+import { getIsDeletedTag, getTag, getTagNames } from '#lib/resources/tags/tags'
 import { t } from '#lib/translation/t'
-import { writeTag } from './actions.ts'
+import { removeTag, writeTag } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: tag'), robots: { index: false } })
 
@@ -17,13 +21,46 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
   const name = decodePathParam((await params).tag)
   const actor = await requireMember(paths.organizeTag(name))
   if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
-  const tag = await getTag(actor, name)
+
+  const [tag, names] = await Promise.all([getTag(actor, name), getTagNames(actor)])
+  if (!tag && (await getIsDeletedTag(actor, name))) redirect(paths.tags())
   if (!tag) return notFoundPage(t('Nothing in the library has that tag.'))
+
   return (
     <Page>
       <OrganizeNav active="library" />
-      <PageHeader kicker={t('Tag')} title={tag.name} />
-      <TagForm who={actor.id} action={writeTag} values={tagFormValuesOf(tag)} />
+      <PageHeader
+        kicker={t('Tag')}
+        title={tag.name}
+        actions={
+          <ButtonLink href={paths.tag(tag.key)} variant="secondary">
+            {t('View page')}
+          </ButtonLink>
+        }
+      />
+      <TagForm
+        who={actor.id}
+        action={writeTag}
+        values={tagFormValuesOf(tag)}
+        otherNames={names.filter((other) => other !== tag.name)}
+      />
+      <Section title={t('Delete this tag')}>
+        <SingleButtonForm
+          action={removeTag}
+          fields={{ tag: tag.key, revision: String(tag.revision) }}
+          className="grid justify-items-start gap-3"
+        >
+          <p className="text-muted">{t('Resources and pages that have it stay in the library.')}</p>
+          <ConfirmButton
+            variant="danger"
+            question={t('Delete the tag “{tag}”?', { tag: tag.name })}
+            text={t('It comes off everything that has it, and its definition goes too. You can’t undo this.')}
+            yes={t('Delete tag')}
+          >
+            {t('Delete tag')}
+          </ConfirmButton>
+        </SingleButtonForm>
+      </Section>
     </Page>
   )
 }

@@ -1,0 +1,76 @@
+import type { Actor } from '#lib/auth/actor'
+import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
+import { db } from '#lib/db/client'
+import { asWebUrl } from '#lib/markdown/urls'
+import { namesIn } from '#lib/notes/text/rules-find-person-names'
+import { addResource } from '#lib/resources/commands-resources'
+import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
+import { mayEditLibrary } from '#lib/resources/library/policy'
+import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
+import { getResourceByUrl } from '#lib/resources/queries-library'
+import { guessResourceKind } from '#lib/resources/suggestions/rules-guess-kind'
+import { describeLink, type LinkOfNotes } from '#lib/resources/suggestions/rules-link-of-notes'
+import { countWaitingSuggestions, getSuggestedLinksOfNotes } from '#lib/resources/suggestions/suggestions'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { getBoardPrivacyInfo } from './board-privacy.ts'
+import { readEventWithNotes, readModeratorHiddenTexts } from './store.ts'
+
+/** How many links the page of suggestions lists: from members, imports, notes and boards. Zero except for organizers. */
+export async function countLinksToReview(actor: Actor): Promise<number> {
+  const [stored, ofNotes, ofBoards] = await Promise.all([
+    countWaitingSuggestions(actor),
+    getSuggestedLinksOfNotes(actor),
+    getNewUrlsFromNotes(actor),
+  ])
+  return stored + ofNotes.length + (ofBoards.ok ? ofBoards.value.length : 0)
+}
+
+/** The latest links in published notes that are not in the library. Empty except for organizers. */
+export async function getLinksOfNotes(actor: Actor): Promise<LinkOfNotes[]> {
+  const byEvent = Map.groupBy(await getSuggestedLinksOfNotes(actor), ({ event }) => event.slug)
+
+  const described: LinkOfNotes[] = []
+  for (const [slug, links] of byEvent) described.push(...(await describeLinks(actor, slug, links)))
+  return described
+}
+
+/** The one of `getLinksOfNotes` that has this URL, or null. */
+export async function getLinkOfNotes(actor: Actor, url: string): Promise<LinkOfNotes | null> {
+  const link = (await getSuggestedLinksOfNotes(actor)).find((each) => asWebUrl(each.url) === url)
+  if (!link) return null
+
+  const [described] = await describeLinks(actor, link.event.slug, [link])
+  return described ?? null
+}
+
+/** Adds a link with the title and the sentence that published notes give it. Idempotent. */
+export async function addLinkOfNotes(actor: Actor, url: string): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+
+  const { title = '', line = '' } = (await getLinkOfNotes(actor, url)) ?? {}
+  const kind = guessResourceKind(url, title, line)
+  if (title && (await addResource(actor, { url, title, line, kind, tags: [] })).ok) return ok(null)
+
+  if (await getResourceByUrl(actor, url)) return ok(null)
+  return fail('not-found', 'no-such-suggestion', t('That link has changed. Reload the page to see the current ones.'))
+}
+
+/**
+ * Leaves out a title or sentence that names someone who took part, or has words that a moderator hid. The library's copy
+ * would stay when the notes are corrected or unpublished, or come under the Chatham House Rule.
+ */
+async function describeLinks(actor: Actor, slug: string, links: readonly LinkNotInLibrary[]): Promise<LinkOfNotes[]> {
+  const meeting = await readEventWithNotes(db(), { slug })
+  const privacy = meeting && (await getBoardPrivacyInfo(actor, meeting.event.id))
+  if (!meeting || !privacy) return []
+
+  const hidden = await readModeratorHiddenTexts(db(), meeting.event.id)
+  const mayCopy = (text: string) =>
+    namesIn(text, privacy.names).length === 0 && !hidden.some((words) => text.includes(words))
+
+  return links.map((link) => {
+    const { title, line } = describeLink(link)
+    return { ...link, title: mayCopy(title) ? title : '', line: mayCopy(link.said) ? line : '' }
+  })
+}

@@ -1,0 +1,56 @@
+import { beforeEach, expect, it } from 'vitest'
+import { type Member, visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { addLinkOfNotes, countLinksToReview, getLinkOfNotes, getLinksOfNotes } from '#lib/notes/links-for-library'
+import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
+import { suggestionBody } from '#lib/resources/library/schema'
+import { suggestResource } from '#lib/resources/suggestions/suggestions'
+import { aMember, codeOf, valued } from '#tests/support/factories'
+import { notesOn } from '#tests/support/mentions'
+
+let olga: Member
+
+beforeEach(async () => {
+  olga = await aMember('Olga', 'organizer')
+})
+
+const [one, two] = ['https://example.org/one', 'https://example.org/two']
+
+it('counts the links of published notes with those of members, for organizers', async () => {
+  const mia = await aMember('Mia')
+  await notesOn('2026-04-01', `- [Budgets](${one})\n- ${two}`)
+  valued(await suggestResource(mia, suggestionBody.parse({ url: `${one}/more`, title: 'More', kind: 'paper' })))
+  expect(await Promise.all([olga, mia, visitor].map(countLinksToReview))).toEqual([3, 0, 0])
+
+  valued(await dismissSuggestedUrl(olga, two))
+  valued(await addLinkOfNotes(olga, one))
+  expect(await countLinksToReview(olga)).toBe(1)
+})
+
+it('adds a link with its title and sentence, once for two presses', async () => {
+  await notesOn('2026-04-01', `- [Budgets](${one}?utm_source=x) has the graphs.`)
+  expect((await Promise.all([addLinkOfNotes(olga, one), addLinkOfNotes(olga, one)])).map(codeOf)).toEqual(['ok', 'ok'])
+  expect(await db().resource.findMany()).toMatchObject([
+    { url: one, title: 'Budgets', line: 'Budgets has the graphs.', meetingCount: 1 },
+  ])
+})
+
+it('adds no link without a title, or from notes that were unpublished', async () => {
+  const { id } = await notesOn('2026-04-01', `- [Budgets](${one})\n- Good graphs: ${two}`)
+  expect(codeOf(await addLinkOfNotes(olga, two))).toBe('no-such-suggestion')
+  expect(await getLinkOfNotes(olga, two)).toMatchObject({ title: '', line: 'Good graphs' })
+
+  await db().notes.update({ where: { eventId: id }, data: { status: 'draft' } })
+  expect(codeOf(await addLinkOfNotes(olga, one))).toBe('no-such-suggestion')
+})
+
+it.each([true, false])('copies no name of someone who took part (Chatham House Rule: %s)', async (chathamHouse) => {
+  const { id } = await notesOn('2026-04-01', `- Priya swears by [Budgets](${one}).\n- [Priya’s outage](${two})`)
+  await db().event.update({ where: { id }, data: { chathamHouse } })
+  await db().walkIn.create({ data: { id: newId(), eventId: id, name: 'Priya Example' } })
+  expect(await getLinksOfNotes(olga)).toMatchObject([
+    { title: 'Budgets', line: '' },
+    { title: '', line: '' },
+  ])
+})
