@@ -1,16 +1,14 @@
 import type { Actor } from '#lib/auth/actor'
 import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
-import { db } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import { asWebUrl } from '#lib/markdown/urls'
 import { namesIn } from '#lib/notes/text/rules-find-person-names'
-import { addResource } from '#lib/resources/commands-resources'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { getResourceByUrl } from '#lib/resources/queries-library'
-import { guessResourceKind } from '#lib/resources/suggestions/rules-guess-kind'
 import { describeLink, type LinkOfNotes } from '#lib/resources/suggestions/rules-link-of-notes'
-import { countWaitingSuggestions, getSuggestedLinksOfNotes } from '#lib/resources/suggestions/suggestions'
+import { addLinkOnce, countWaitingSuggestions, getSuggestedLinksOfNotes } from '#lib/resources/suggestions/suggestions'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { getBoardPrivacyInfo } from './board-privacy.ts'
@@ -49,8 +47,7 @@ export async function addLinkOfNotes(actor: Actor, url: string): Promise<Result<
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
 
   const { title = '', line = '' } = (await getLinkOfNotes(actor, url)) ?? {}
-  const kind = guessResourceKind(url, title, line)
-  if (title && (await addResource(actor, { url, title, line, kind, tags: [] })).ok) return ok(null)
+  if (title) await transaction((tx) => addLinkOnce(tx, actor, { url, title, line }))
 
   if (await getResourceByUrl(actor, url)) return ok(null)
   return fail('not-found', 'no-such-suggestion', t('That link has changed. Reload the page to see the current ones.'))

@@ -65,6 +65,20 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   return ok(null)
 }
 
+/** Adds a link to the library, unless it is there. The caller checks permission. */
+export async function addLinkOnce(
+  tx: Tx,
+  actor: Actor,
+  link: { url: string; title: string; line: string },
+): Promise<void> {
+  const { url, title, line } = link
+  const [resource] = await addManyResources(tx, [{ url, title, line, kind: guessResourceKind(url, title, line) }])
+  if (!resource?.added) return
+
+  await deleteSuggestionsByUrl(tx, url)
+  await recordAuditEntry(tx, actor, { act: 'resource-added', subject: 'library', subjectId: resource.id })
+}
+
 /** Selects the imported suggestions of one folder, or of all folders. */
 const inFolder = (folder?: string) => ({ folder: folder ?? { not: null } })
 

@@ -48,7 +48,7 @@ it('adds no link without a title, or from notes that were unpublished', async ()
 it.each([true, false])('copies no name of someone who took part (Chatham House Rule: %s)', async (chathamHouse) => {
   const { id } = await notesOn('2026-04-01', `- Priya swears by [Budgets](${one}).\n- [Priya’s outage](${two})`)
   await db().event.update({ where: { id }, data: { chathamHouse } })
-  await db().walkIn.create({ data: { id: newId(), eventId: id, name: 'Priya Example' } })
+  await db().walkIn.create({ data: { id: newId(), eventId: id, name: 'Priya Example', cameAt: new Date() } })
   expect(await getLinksOfNotes(olga)).toMatchObject([
     { title: 'Budgets', line: '' },
     { title: '', line: '' },

@@ -23,7 +23,7 @@ async function edit(name: string, changes: Partial<TagInput>) {
   const tag = await getTag(olga, name)
   if (!tag) throw new Error(`There is no tag ${name}.`)
   const { definition, revision, source, stage } = tag
-  return saveTag(olga, name, {
+  return saveTag(olga, tag.key, {
     definition,
     revision,
     source: source ?? undefined,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { returnPathWith, sharedTextOf } from '#app/(site)/suggest/shared-link.ts'
+import { returnPathWith, sharedTextOf } from '#app/(site)/suggest/shared-link'
 import { returnPath } from '#lib/people/person/schema'
 import { describeLink } from '#lib/resources/suggestions/rules-link-of-notes'
 import { parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
