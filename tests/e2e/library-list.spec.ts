@@ -64,7 +64,7 @@ for (const javaScriptEnabled of [true, false])
     const url = `${baseURL}/${tag}`
     const paste = async (address: string) => {
       await member.getByLabel('Paste a link').fill(address)
-      await member.getByRole('button', { name: 'Continue' }).click()
+      if (!javaScriptEnabled) await member.getByRole('button', { name: 'Continue' }).click()
     }
 
     await member.goto('/resources')

@@ -21,7 +21,7 @@ const remove = async (column: 'id' | 'title', value: string) =>
 
 async function rename(page: Page, name: string): Promise<void> {
   await page.getByRole('link', { name: 'Edit' }).click()
-  await page.getByLabel('Name').fill(name)
+  await page.getByLabel('Name', { exact: true }).fill(name)
   await page.getByRole('button', { name: 'Save' }).click()
 }
 
