@@ -23,14 +23,13 @@ type Props = {
   values: FormValues
   existingTags: readonly string[]
   button: string
-  isSuggestion?: boolean
 }
 
 /**
  * The form for a library resource. If its URL is already in the library, the action returns that resource's slug as
  * `existing`, so that the form can link to it.
  */
-export function ResourceForm({ who, action, values, existingTags, button, isSuggestion = false }: Props): ReactNode {
+export function ResourceForm({ who, action, values, existingTags, button }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
@@ -57,8 +56,7 @@ export function ResourceForm({ who, action, values, existingTags, button, isSugg
         inputMode="url"
         autoCapitalize="none"
         label={t('Web address')}
-        optional={!isSuggestion}
-        required={isSuggestion}
+        optional
         placeholder="https://"
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
@@ -75,15 +73,13 @@ export function ResourceForm({ who, action, values, existingTags, button, isSugg
       </div>
       <TextArea {...field('line')} label={t('Why is it worth it?')} optional hint={t('One sentence.')} rows={2} />
       <TagField {...field('tags')} existing={existingTags} />
-      {isSuggestion ? null : (
-        <TextArea
-          {...field('otherNames')}
-          label={t('Other names')}
-          optional
-          hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
-          rows={2}
-        />
-      )}
+      <TextArea
+        {...field('otherNames')}
+        label={t('Other names')}
+        optional
+        hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
+        rows={2}
+      />
       <div>
         <SubmitButton>{button}</SubmitButton>
       </div>

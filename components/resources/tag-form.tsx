@@ -91,7 +91,7 @@ function MergeQuestion({ question, into }: { question: Failure; into: string }):
       <Notice tone="warning" title={question.message}>
         <p>
           {t(
-            'It gets everything with this tag, and both definitions. It keeps its own source and place on the curve, if it has them. You can’t undo this.',
+            'The other tag gets everything with this one, and both definitions. If it has a source or a place on the curve, it keeps them. You can’t undo this.',
           )}
         </p>
         <p className="mt-2">

@@ -16,6 +16,7 @@ import {
   libraryKindOrder,
 } from '#lib/resources/library/view-library'
 import { findResourceByUrl } from '#lib/resources/mentions/store'
+import { readCurrentTagKey } from '#lib/resources/tags/store'
 import { listCommonTags } from '#lib/resources/tags/tags'
 import { ok, type Result } from '#lib/result'
 import { noSuchResource } from './commands-resources.ts'
@@ -31,7 +32,8 @@ export async function getLibrary(
   ids?: ReadonlySet<string>,
 ): Promise<Library> {
   const { kind, tag, year, discussed, sort = 'recent' } = filters
-  const which = { tag, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
+  const key = tag && (await readCurrentTagKey(db(), tag))
+  const which = { tag: key, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
   const read = (page: number) =>
     store.listLibraryItems(db(), { ...which, kinds: kind && [kind] }, sort, {
       offset: (page - 1) * perPage,
@@ -77,7 +79,8 @@ export async function getResources(
   }: LibraryFilters & { limit: number; url?: string | undefined },
 ): Promise<{ resources: ApiResource[]; total: number }> {
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
-  const which = { tag, year, discussed, ids, kinds: kind ? [kind] : resourceKindOrder }
+  const key = tag && (await readCurrentTagKey(db(), tag))
+  const which = { tag: key, year, discussed, ids, kinds: kind ? [kind] : resourceKindOrder }
   const [counts, items] = await Promise.all([
     store.countLibraryItemsByKind(db(), which),
     store.listLibraryItems(db(), which, sort, { offset: (page - 1) * limit, limit }),

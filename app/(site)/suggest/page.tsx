@@ -37,7 +37,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
   const link = found?.ok && found.value.is === 'new' ? found.value.values : null
 
   return (
-    <Page width="text" tight className="group/organize">
+    <Page width="text" className="group/organize max-sm:pt-4">
       <SuccessNotice done={asked.done} />
       <PageHeader
         className="max-sm:mb-4"

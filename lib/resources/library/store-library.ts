@@ -13,7 +13,7 @@ export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
 /** The SQL condition for the filters `tag`, `discussed` and `ids`. It works on both "Resource" and "Entry". */
 function libraryFilterSql({ tag, discussed, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
-    ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[(SELECT current_tag_key(${tag}))]` : Prisma.empty}
+    ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
     ${discussed ? Prisma.sql`AND "meetingCount" > 0` : Prisma.empty}
     ${ids ? Prisma.sql`AND "id" = ANY(${ids}::uuid[])` : Prisma.empty}`
 }

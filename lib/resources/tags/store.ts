@@ -12,6 +12,12 @@ export async function readTagKey(tx: Tx, name: string): Promise<string> {
   return row?.key ?? ''
 }
 
+/** The key that a name or former name stands for. A list asks first, since its query is planned by how common the key is. */
+export async function readCurrentTagKey(tx: Tx, name: string): Promise<string> {
+  const [row] = await tx.$queryRaw<{ key: string }[]>`SELECT current_tag_key(${name}) AS "key"`
+  return row?.key ?? name
+}
+
 /** The tag that has this name in any spelling, or else the one that it was renamed to or merged into. */
 export async function readTag(tx: Tx, name: string): Promise<FoundTag | null> {
   const [row] = await tx.$queryRaw<FoundTag[]>`
