@@ -31,7 +31,7 @@ function sentenceOf({ label, said }: LinkWords): string {
   if (at < 0) return ''
 
   const [before, after] = textsAround(said, { at, typed: label })
-  const rest = withoutSeparators(`${before.trim()} ${after.trim()}`.replace(/[\s:]+(?=[.,;!?](?:\s|$))/g, ''))
+  const rest = withoutSeparators(`${before.trim()} ${after.trim()}`.replace(/[\s:]{1,3}(?=[.,;!?](?:\s|$))/g, ''))
   if (!hasVisibleText(rest)) return ''
 
   const isRemark = before === '' && /^(?:[:.]\s|[：。]|\s+\p{Pd}\s)/u.test(after)

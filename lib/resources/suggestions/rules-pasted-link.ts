@@ -48,7 +48,7 @@ export function textsAround(text: string, { at, typed }: Omit<FoundUrl, 'url'>):
 
 /** A text without the punctuation that set it apart from a link. A leading period stays in a word such as ".NET". */
 export function withoutSeparators(text: string): string {
-  return text.replace(/^(?:[\s\p{Pd}|｜:：,，、،;。·]|\.(?!\p{L}))+|[\s\p{Pd}|｜:：,，、،;·]+$/gu, '')
+  return text.replace(/^(?:[\s\p{Pd}|｜:：,，、،;。·]|\.(?!\p{L}))+|[\s\p{Pd}|｜:：,，、،;·]{1,20}$/gu, '')
 }
 
 /** A text without the quotes or brackets that enclose all of it. */
