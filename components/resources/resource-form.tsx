@@ -12,6 +12,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
+import { TagField } from './tag-field.tsx'
 
 const scope = 'resource'
 
@@ -20,15 +21,15 @@ type Props = {
   who: string
   action: FormAction
   values: FormValues
+  existingTags: readonly string[]
   button: string
-  isSuggestion?: boolean
 }
 
 /**
  * The form for a library resource. If its URL is already in the library, the action returns that resource's slug as
  * `existing`, so that the form can link to it.
  */
-export function ResourceForm({ who, action, values, button, isSuggestion = false }: Props): ReactNode {
+export function ResourceForm({ who, action, values, existingTags, button }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
@@ -55,8 +56,7 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
         inputMode="url"
         autoCapitalize="none"
         label={t('Web address')}
-        optional={!isSuggestion}
-        required={isSuggestion}
+        optional
         placeholder="https://"
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
@@ -72,16 +72,14 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
         <TextInput {...field('year')} label={t('Year')} optional inputMode="numeric" autoComplete="off" />
       </div>
       <TextArea {...field('line')} label={t('Why is it worth it?')} optional hint={t('One sentence.')} rows={2} />
-      <TextInput {...field('tags')} label={t('Tags')} optional hint={t('Put commas between them.')} />
-      {isSuggestion ? null : (
-        <TextArea
-          {...field('otherNames')}
-          label={t('Other names')}
-          optional
-          hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
-          rows={2}
-        />
-      )}
+      <TagField {...field('tags')} existing={existingTags} />
+      <TextArea
+        {...field('otherNames')}
+        label={t('Other names')}
+        optional
+        hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
+        rows={2}
+      />
       <div>
         <SubmitButton>{button}</SubmitButton>
       </div>

@@ -64,7 +64,7 @@ for (const javaScriptEnabled of [true, false])
     const url = `${baseURL}/${tag}`
     const paste = async (address: string) => {
       await member.getByLabel('Paste a link').fill(address)
-      await member.getByRole('button', { name: 'Continue' }).click()
+      if (!javaScriptEnabled) await member.getByRole('button', { name: 'Continue' }).click()
     }
 
     await member.goto('/resources')
@@ -72,6 +72,7 @@ for (const javaScriptEnabled of [true, false])
     await paste(url)
     await expect(member.getByText('We couldn’t read that page.')).toBeVisible()
     await member.getByLabel('Title').fill(title)
+    await member.getByText('Tags and details').click()
     await member.getByLabel('Tags').fill(tag)
     await member.getByRole('button', { name: 'Suggest it' }).click()
     await expect(member.getByRole('listitem').filter({ hasText: title })).toBeVisible()
@@ -85,7 +86,8 @@ for (const javaScriptEnabled of [true, false])
     await expect(member.getByRole('heading', { level: 1 })).toHaveText(title)
 
     await organizer.goto(`/tags/${tag}`)
-    await expect(organizer.getByText('Unknown. We haven’t placed it yet.')).toBeVisible()
+    await expect(organizer.getByRole('heading', { level: 1 })).toHaveText(tag)
+    await expect(organizer.getByText('Place on the adoption curve')).toHaveCount(0)
     await organizer.getByRole('link', { name: 'Edit' }).click()
     await organizer.getByLabel('Definition').fill('Hot water, slowly.')
     await organizer.getByLabel('Place on the adoption curve').selectOption('Early adopters')
