@@ -1,7 +1,7 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { perLanguage } from '#lib/language'
-import type { SavedResource } from '#lib/resources/library/view'
+import { type ResourceFieldName, resourceFieldsAsText, type SavedResource } from '#lib/resources/library/rules-fields'
 import type { EntryForEditor } from '#lib/resources/library/view-library-page'
 import { t } from '#lib/translation/t'
 
@@ -28,26 +28,27 @@ export function newEntryFormValues(today: string): FormValues {
 }
 
 export function resourceFormValuesOf(resource: SavedResource): FormValues {
-  const { id, title, url, kind, author, year, line, tags } = resource
-  const textFields = { id, revision: String(resource.revision), title, kind, line, tags: tags.join(', ') }
-  const otherNames = resource.otherNames.join('\n')
-  return { ...textFields, otherNames, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
+  return { id: resource.id, revision: String(resource.revision), ...resourceFieldsAsText(resource) }
 }
 
-const fieldLabels = perLanguage(() => ({
-  title: t('title'),
-  otherNames: t('list of other names'),
-  url: t('web address'),
-  description: t('description'),
-  kind: t('type'),
-  author: t('author'),
-  year: t('year'),
-  day: t('date'),
-  line: t('answer to “Why is it worth it?”'),
-  tags: t('list of tags'),
-  ideas: t('list of questions'),
-  sources: t('list of sources'),
-}))
+type FieldLabels = Record<ResourceFieldName | 'description' | 'day' | 'ideas' | 'sources', string>
+
+const fieldLabels = perLanguage(
+  (): FieldLabels => ({
+    title: t('title'),
+    otherNames: t('list of other names'),
+    url: t('web address'),
+    description: t('description'),
+    kind: t('type'),
+    author: t('author'),
+    year: t('year'),
+    day: t('date'),
+    line: t('answer to “Why is it worth it?”'),
+    tags: t('list of tags'),
+    ideas: t('list of questions'),
+    sources: t('list of sources'),
+  }),
+)
 
 /** Merges the submitted form of a resource or library page with what another editor saved in the meantime. */
 export function mergeLibraryEdit(typed: FormValues, saved: FormValues): Conflict {

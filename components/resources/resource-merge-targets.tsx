@@ -5,11 +5,12 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { type ManagedResource, resourceKinds } from '#lib/resources/library/view'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
+import { resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
-type Props = { id: string; others: readonly ManagedResource[]; merge: FormAction }
+type Props = { id: string; others: readonly SavedResource[]; merge: FormAction }
 
 export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
   if (others.length === 0) return <p className="text-muted">{t('No other resource has a title like that.')}</p>

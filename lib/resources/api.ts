@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
 import { otherNames, resourceBody } from '#lib/resources/library/schema'
 import { librarySort } from '#lib/resources/library/schema-library'
 import { id, label, revisionNumber, tagLimits } from '#lib/text'
@@ -26,7 +27,7 @@ const resource = z.strictObject({
   mentionCount: count,
   meetingCount: count,
   lastMentionDay: z.iso.date().nullable(),
-})
+} satisfies Record<keyof SavedResource, z.ZodType> & Record<string, z.ZodType>)
 
 const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
 

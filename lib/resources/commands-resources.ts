@@ -4,10 +4,10 @@ import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
-import { maxOtherNames, type ResourceInput } from '#lib/resources/library/schema'
+import { mergeResourceFields } from '#lib/resources/library/rules-fields'
+import type { ResourceInput } from '#lib/resources/library/schema'
 import * as store from '#lib/resources/library/store'
 import { deleteSuggestionsByUrl } from '#lib/resources/library/store'
-import type { ResourceFields, SavedResource } from '#lib/resources/library/view'
 import { findResourceByUrl, mergeMentions, readNormalizedUrlKeys } from '#lib/resources/mentions/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
@@ -89,7 +89,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
     if (from.id === into.id) return fail('conflict', 'same-resource', t('Choose another resource to merge this into.'))
     await mergeMentions(tx, from.id, into.id)
     await store.removeResource(tx, from.id)
-    await store.updateResource(tx, into.id, into.revision, mergeResourceFields(from, into))
+    await store.updateResource(tx, into.id, into.revision, mergeResourceFields(into, from))
     await recordAuditEntry(tx, actor, { act: 'resource-merged', subject: 'library', subjectId: into.id })
     return ok(null)
   })
@@ -114,27 +114,4 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
       await recordAuditEntry(tx, actor, { act: 'resource-removed', subject: 'library', subjectId: id })
     return ok(null)
   })
-}
-
-const maxTags = 10
-
-function unionIgnoringCase(own: readonly string[], more: readonly string[], most: number): string[] {
-  const known = new Set(own.map((word) => word.toLowerCase()))
-  const added = more.filter((word) => !known.has(word.toLowerCase()) && known.add(word.toLowerCase()))
-  return [...own, ...added.slice(0, Math.max(0, most - own.length))]
-}
-
-/** Keeps the values of `into`, fills gaps from `from`, and combines the tags and names of both. */
-function mergeResourceFields(from: SavedResource, into: SavedResource): ResourceFields {
-  const names = unionIgnoringCase([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
-  return {
-    title: into.title,
-    otherNames: names.slice(1),
-    kind: into.kind,
-    url: into.url ?? from.url,
-    author: into.author ?? from.author,
-    year: into.year ?? from.year,
-    line: into.line || from.line,
-    tags: unionIgnoringCase(into.tags, from.tags, maxTags),
-  }
 }

@@ -4,9 +4,10 @@ import { isId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { readExcludedUrlMatcher } from '#lib/resources/library/queries-excluded-urls'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
 import { listPossibleDuplicates, listUrlsUnknownToLibrary } from '#lib/resources/library/store'
 import * as store from '#lib/resources/library/store-library'
-import { type ManagedResource, resourceKindOrder } from '#lib/resources/library/view'
+import { resourceKindOrder } from '#lib/resources/library/view'
 import {
   type Library,
   type LibraryChoices,
@@ -99,11 +100,7 @@ export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ sl
 }
 
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
-export async function getPossibleDuplicates(
-  actor: Actor,
-  id: string,
-  words: string,
-): Promise<Result<ManagedResource[]>> {
+export async function getPossibleDuplicates(actor: Actor, id: string, words: string): Promise<Result<SavedResource[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return isId(id)
     ? ok(await transaction((tx) => listPossibleDuplicates(tx, id, words, duplicatesShown)))

@@ -2,23 +2,14 @@ import { randomUUID } from 'node:crypto'
 import { setImmediate as pause } from 'node:timers/promises'
 import type { Tx } from '#lib/db/client'
 import { paths } from '#lib/paths'
-import { lockLibrary } from '#lib/resources/library/store'
-import type { ResourceKind } from '#lib/resources/library/view'
+import { type ResourceFields, withEmptyResourceFields } from '#lib/resources/library/rules-fields'
+import { lockLibrary, resourceFieldsSql } from '#lib/resources/library/store'
 import { formerKeyRank } from '#lib/resources/mentions/rules'
 import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
 import { withoutTrackingParameters } from '#lib/tracking'
 
 /** A resource to add. `slug` defaults to one made from the title, and gets a number if it is taken. */
-export type NewResource = {
-  title: string
-  url: string | null
-  kind: ResourceKind
-  author?: string | null
-  year?: number | null
-  line?: string
-  tags?: readonly string[]
-  slug?: string
-}
+export type NewResource = Pick<ResourceFields, 'title' | 'url' | 'kind'> & Partial<ResourceFields> & { slug?: string }
 
 type ResourceRef = { id: string; slug: string }
 
@@ -67,13 +58,11 @@ export async function addManyResources(
     answers.push({ ...resource, added: !before })
     if (before) continue
     added.set(same, resource)
-    rows.push({ ...item, ...resource, url: item.url && withoutTrackingParameters(item.url) })
+    rows.push({ ...withEmptyResourceFields(item), ...resource, url: item.url && withoutTrackingParameters(item.url) })
   }
   await tx.$executeRaw`
-    INSERT INTO "Resource" ("id", "slug", "title", "url", "kind", "author", "year", "line", "tags")
-    SELECT "id", "slug", "title", "url", "kind", "author", "year", coalesce("line", ''), coalesce("tags", '{}')
-    FROM json_to_recordset(${JSON.stringify(rows)}::json) AS item("id" uuid, "slug" text, "title" text, "url" text, "kind" text,
-      "author" text, "year" int, "line" text, "tags" text[])`
+    INSERT INTO "Resource" ("id", "slug", ${resourceFieldsSql})
+    SELECT "id", "slug", ${resourceFieldsSql} FROM json_populate_recordset(NULL::"Resource", ${JSON.stringify(rows)}::json)`
   return answers
 }
 

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
+import { maxOtherNames, type ResourceFieldName } from './rules-fields.ts'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
 import { entryKindOrder } from './view-library-page.ts'
 
@@ -66,8 +67,6 @@ export type EntryInput = z.output<typeof entryBody>
 
 export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catch('draft')
 
-export const maxOtherNames = 10
-
 export const otherNames = z
   .array(label(tField('A name'), 200))
   .max(maxOtherNames, { error: tLater('You can add up to {max} other names.', { max: maxOtherNames }) })
@@ -90,7 +89,7 @@ export const resourceBody = z.object({
   ),
   line: prose(tField('The sentence'), 300, 'one').default(''),
   tags: tagList.default([]),
-})
+} satisfies Record<ResourceFieldName, z.ZodType>)
 export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL to suggest for the library, or to dismiss. It has the same length limit as a note on a board. */

@@ -1,5 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { type ResourceFieldName, resourceFieldNames } from './rules-fields.ts'
+import { resourceFieldsSql } from './store.ts'
 import { resourceKindOf } from './view.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 import { isEntryKind } from './view-library-page.ts'
@@ -33,8 +35,21 @@ const orders: Record<LibrarySort, Prisma.Sql> = {
   added: Prisma.sql`"createdAt" DESC, "sortTitle", "id"`,
 }
 
-const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "mentionCount", "meetingCount", "lastMentionDay",
-  "createdAt", lower("title") AS "sortTitle"`
+const common = Prisma.sql`"id", "slug", "revision", "mentionCount", "meetingCount", "lastMentionDay"`
+const sortKeys = Prisma.sql`"createdAt", lower("title") AS "sortTitle"`
+
+/** What a library page has in the place of each field of a resource. */
+const pageFields: Record<ResourceFieldName, string> = {
+  title: '"title"',
+  otherNames: `'{}'`,
+  url: 'NULL',
+  kind: '"kind"',
+  author: '"author"',
+  year: 'left("day", 4)::int',
+  line: '"description"',
+  tags: '"tags"',
+}
+const pageFieldsSql = Prisma.raw(resourceFieldNames.map((name) => pageFields[name]).join(', '))
 
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
@@ -51,14 +66,13 @@ export async function listLibraryItems(
   const { kinds } = which
   const first = Prisma.sql`ORDER BY ${orders[sort]} LIMIT ${offset + limit}`
   const rows = await tx.$queryRaw<Row[]>`
-    SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags", "revision", "mentionCount", "meetingCount",
-           "lastMentionDay", "otherNames", "words", "draft"
+    SELECT ${common}, ${resourceFieldsSql}, "words", "draft"
     FROM (
-      (SELECT ${common}, "kind", "url", "year", "line", "otherNames", NULL::int AS "words", false AS "draft",
+      (SELECT ${common}, ${sortKeys}, ${resourceFieldsSql}, NULL::int AS "words", false AS "draft",
               coalesce("lastMentionDay", '') AS "latest"
        FROM ${resources(which)} ${kinds ? Prisma.sql`AND "kind" = ANY(${kinds}::text[])` : Prisma.empty} ${first})
       UNION ALL
-      (SELECT ${common}, "kind", NULL, left("day", 4)::int, "description", '{}', "words", "status" = 'draft',
+      (SELECT ${common}, ${sortKeys}, ${pageFieldsSql}, "words", "status" = 'draft',
               greatest("lastMentionDay", "day") AS "latest"
        FROM ${pages(which)} AND ${kinds?.includes('page') ?? true} ${first})
     ) items ORDER BY ${orders[sort]} LIMIT ${limit} OFFSET ${offset}`

@@ -3,22 +3,25 @@ import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
-import { type ManagedResource, type ResourceFields, resourceKindOf, type SavedResource } from './view.ts'
+import { mapResourceFields, type ResourceChange, resourceFieldNames, type SavedResource } from './rules-fields.ts'
+import { resourceKindOf } from './view.ts'
 
-const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
+/** The columns of all fields of a resource, for raw SQL. */
+export const resourceFieldsSql = Prisma.raw(resourceFieldNames.map((name) => `"${name}"`).join(', '))
+
+const savedColumns = { id: true, slug: true, revision: true, ...mapResourceFields(() => true as const) } as const
+
+type ResourceToAdd = ResourceChange & { slug: string }
 
 /** Adds resources, and skips those whose slug exists. Returns how many were added. */
-export async function addResources(tx: Tx, resources: readonly Omit<ManagedResource, 'id'>[]): Promise<number> {
+export async function addResources(tx: Tx, resources: readonly ResourceToAdd[]): Promise<number> {
   const data = resources.map((resource) => ({ id: newId(), ...resource }))
   const added = await tx.resource.createMany({ data, skipDuplicates: true })
   return added.count
 }
 
 export async function readResource(tx: Tx, id: string): Promise<SavedResource | null> {
-  const row = await tx.resource.findUnique({
-    where: { id },
-    select: { id: true, tags: true, otherNames: true, revision: true, ...columns },
-  })
+  const row = await tx.resource.findUnique({ where: { id }, select: savedColumns })
   return row && { ...row, kind: resourceKindOf(row.kind) }
 }
 
@@ -28,15 +31,14 @@ export async function lockLibrary(tx: Tx): Promise<void> {
 }
 
 /** Adds a resource. Returns false if its slug is taken, even by a resource that was merged into another. */
-export async function addResource(tx: Tx, resource: ManagedResource): Promise<boolean> {
+export async function addResource(tx: Tx, resource: ResourceToAdd & { id: string }): Promise<boolean> {
   if (await tx.libraryKey.count({ where: { key: paths.resource(resource.slug) } })) return false
   return (await tx.resource.createMany({ data: [resource], skipDuplicates: true })).count === 1
 }
 
 /** Updates a resource. Returns false if it was deleted, or was saved with different values since `revision`. */
-export async function updateResource(tx: Tx, id: string, revision: number, data: ResourceFields): Promise<boolean> {
-  const { tags, otherNames, ...plain } = data
-  const isSame = { ...plain, tags: { equals: tags }, ...(otherNames && { otherNames: { equals: otherNames } }) }
+export async function updateResource(tx: Tx, id: string, revision: number, data: ResourceChange): Promise<boolean> {
+  const isSame = Object.fromEntries(Object.entries(data).map(([name, value]) => [name, { equals: value }]))
   const where = { id, OR: [{ revision }, isSame] }
   return (await tx.resource.updateMany({ where, data: { ...data, revision: { increment: 1 } } })).count === 1
 }
@@ -75,12 +77,12 @@ export async function listPossibleDuplicates(
   id: string,
   words: string,
   limit: number,
-): Promise<ManagedResource[]> {
+): Promise<SavedResource[]> {
   const title = Prisma.sql`r."title"`
   const isSame = Prisma.sql`r."urlKey" = (SELECT "urlKey" FROM "Resource" WHERE "id" = ${id}::uuid)`
   await forceTrigramIndex(tx)
-  const rows = await tx.$queryRaw<ManagedResource[]>`
-    SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
+  const rows = await tx.$queryRaw<SavedResource[]>`
+    SELECT "id", "slug", "revision", ${resourceFieldsSql} FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})
     ORDER BY (${isSame}) IS TRUE DESC, ${titleSimilaritySql(title, words)} DESC, r."id" LIMIT ${limit}`
   return rows.map((row) => ({ ...row, kind: resourceKindOf(row.kind) }))

@@ -1,6 +1,7 @@
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import type { SavedResource } from './rules-fields.ts'
 import { type ResourceKind, resourceKindOrder, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-library-page.ts'
 
@@ -35,17 +36,7 @@ export type LibraryFilters = {
 }
 
 /** `meetingCount` is how many events' notes link to the resource or page; `mentionCount` also counts library pages. */
-export type LibraryItem = {
-  id: string
-  slug: string
-  title: string
-  otherNames: string[]
-  url: string | null
-  author: string | null
-  year: number | null
-  line: string
-  tags: string[]
-  revision: number
+export type LibraryItem = Omit<SavedResource, 'kind'> & {
   mentionCount: number
   meetingCount: number
   lastMentionDay: string | null

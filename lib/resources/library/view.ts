@@ -45,22 +45,3 @@ export function isResourceKind(text: string): text is ResourceKind {
 export function resourceKindOf(text: string): ResourceKind {
   return isResourceKind(text) ? text : 'site'
 }
-
-/** A book, video, tool or the like. `url` is null if unknown. `line` is a one-sentence description, or empty. */
-export type ResourceView = {
-  slug: string
-  title: string
-  url: string | null
-  kind: ResourceKind
-  author: string | null
-  year: number | null
-  line: string
-}
-
-/** A resource with its id and tags, as organizers see it in the editor. */
-export type ManagedResource = ResourceView & { id: string; tags: string[] }
-
-export type SavedResource = ManagedResource & { otherNames: string[]; revision: number }
-
-/** The fields of a resource that an organizer can edit. If `otherNames` is omitted, the saved names are kept. */
-export type ResourceFields = Omit<ManagedResource, 'id' | 'slug'> & { otherNames?: string[] }

@@ -1,5 +1,5 @@
 import { paths } from '#lib/paths'
-import type { SavedResource } from '#lib/resources/library/view'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
 import { cutAtWord } from '#lib/unicode'
 
 /** The target of a link within the site. For a topic, `slug` is the event's slug and `topic` is the topic's slug. */

@@ -1,10 +1,11 @@
 import { Parser } from 'htmlparser2'
-import type { ManagedResource, ResourceKind } from '#lib/resources/library/view'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
+import type { ResourceKind } from '#lib/resources/library/view'
 import { label, prose } from '#lib/text'
 import { t } from '#lib/translation/t'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
-export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & {
+export type Suggestion = Pick<SavedResource, 'id' | 'title' | 'kind' | 'author' | 'year' | 'line' | 'tags'> & {
   url: string
   by: string | null
   mayBePrivate?: boolean
