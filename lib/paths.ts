@@ -19,10 +19,12 @@ type OffersQuery = {
 
 type LibraryListQuery = {
   [Name in 'kind' | 'tag' | 'year' | 'sort' | 'q' | 'page']?: string | number | undefined
-} & { discussed?: boolean | undefined }
+} & { [Name in 'discussed' | 'untagged' | 'start']?: boolean | undefined }
 
-const libraryQuery = ({ kind, tag, year, discussed, sort, q, page }: LibraryListQuery) =>
-  queryString({ kind, tag, year, discussed: discussed ? 'on' : '', sort, q, page })
+const on = (isOn?: boolean) => (isOn ? 'on' : '')
+
+const libraryQuery = ({ kind, tag, year, discussed, untagged, start, sort, q, page }: LibraryListQuery) =>
+  queryString({ kind, tag, year, discussed: on(discussed), untagged: on(untagged), start: on(start), sort, q, page })
 
 /** A tag's name as it appears in URLs. Lookups by the SQL function `tag_key` treat the slug and the name as equal. */
 export function tagSlug(name: string): string {

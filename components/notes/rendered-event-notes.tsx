@@ -1,7 +1,7 @@
 import type { Element, Root } from 'hast'
 import { Gavel, Lightbulb, ListChecks } from 'lucide'
 import type { ReactNode } from 'react'
-import { LibraryItemMetadata } from '#components/resources/library-item-list.tsx'
+import { itemFactsOf } from '#components/resources/library-item-list.tsx'
 import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { CountDots, maxDots } from '#components/ui/count-dots-and-bar.tsx'
@@ -151,8 +151,7 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
   return (
     <ul aria-label={t('In our library')} className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
-        // An internal link keeps its original href, which may point to a section of the library item. `lastMentionDay`
-        // is left out: for an item that only these notes mention, it would just repeat their date.
+        // An internal link keeps its original href, which may point to a section of the library item.
         const isInternal = href.startsWith('/')
         return (
           <IconListRow
@@ -161,7 +160,7 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
             kind={item.kind}
             title={item.title}
             href={isInternal ? href : itemPath(item)}
-            facts={<LibraryItemMetadata item={{ ...item, lastMentionDay: null }} url={isInternal ? item.url : href} />}
+            facts={itemFactsOf(item)}
           >
             {said}
           </IconListRow>

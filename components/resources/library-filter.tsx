@@ -1,164 +1,70 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/organize/filter-links.tsx'
-import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
-import { tagSlug } from '#lib/paths'
 import {
-  hasLibraryFilters,
   type Library,
-  type LibraryChoices,
   type LibraryFilters,
-  type LibraryKind,
   type LibrarySort,
+  libraryKindOrder,
   libraryKinds,
   librarySorts,
 } from '#lib/resources/library/view-library'
-import type { Filter } from '#lib/search/queries'
 import { t } from '#lib/translation/t'
+import { cutAtWord } from '#lib/unicode'
+import type { LibraryMenu } from './library-menus.tsx'
+
+// Changing one filter keeps the others, and starts at the list's first page.
+
+type Href = (listQuery: LibraryFilters) => string
+
+/** The types that the other filters leave, and the chosen one. */
+export function typeMenuOf(listQuery: LibraryFilters, found: Library['kinds'], href: Href): LibraryMenu {
+  const kinds = libraryKindOrder.filter((kind) => kind === listQuery.kind || found.some((one) => one.kind === kind))
+  const options = [undefined, ...kinds].map((kind) => ({
+    value: kind ?? '',
+    label: kind ? libraryKinds()[kind].many : t('All types'),
+    href: href({ ...listQuery, kind, page: undefined }),
+  }))
+  return { name: 'kind', label: t('Type'), value: listQuery.kind ?? '', options }
+}
+
+export function sortMenuOf(listQuery: LibraryFilters, usualSort: LibrarySort, href: Href): LibraryMenu {
+  const options = Object.entries(librarySorts()).map(([sort, label]) => ({
+    value: sort,
+    label,
+    href: href({ ...listQuery, sort: sort as LibrarySort, page: undefined }),
+  }))
+  return { name: 'sort', label: t('Sort by'), value: listQuery.sort ?? usualSort, options }
+}
 
 type Props = {
   listQuery: LibraryFilters
-  defaultSort: LibrarySort
-  choices: LibraryChoices
-  href: (listQuery: LibraryFilters) => string
+  tagName: string | undefined
+  href: Href
+  /** The filters that the page shows in another way. The type always has its menu. */
+  except?: readonly (keyof LibraryFilters)[]
 }
 
-const discussedLabel = () => t('Discussed at our events')
+/** Says what is filtered, with a link to remove each filter. */
+export function ActiveLibraryFilters({ listQuery, tagName, href, except = [] }: Props): ReactNode {
+  const { q, tag, year, discussed, untagged, start } = listQuery
+  const labels: [keyof LibraryFilters, string | false | undefined][] = [
+    ['q', q && t('“{text}”', { text: cutAtWord(q, 60) })],
+    ['tag', tag && (tagName ?? tag)],
+    ['year', year !== undefined && t('Published in {year}', { year: String(year) })],
+    ['discussed', discussed && t('Discussed at our events')],
+    ['untagged', untagged && t('No tag')],
+    ['start', start && t('Start here')],
+  ]
+  const active = labels.filter(([name, label]) => label && !except.includes(name))
+  if (active.length === 0) return null
 
-/** The kinds of item that always have a filter above the list. Other kinds are collapsed if there are many. */
-const mainKinds: readonly LibraryKind[] = ['page', 'book', 'paper', 'article', 'talk', 'tool']
-
-type LibraryFilterProps = Props & { library: Library; search: Filter | null }
-
-/**
- * The library's search field and filters. Changing one filter preserves the others. Inside an element with the class
- * `library`, the extra filters are a sidebar on wide screens; otherwise they are collapsed.
- */
-export function LibraryFilter({ library, search, ...props }: LibraryFilterProps): ReactNode {
-  const { href } = props
-  const listQuery = { ...props.listQuery, page: undefined }
-  const all = library.kinds.reduce((sum, { count }) => sum + count, 0)
-  const foldedKinds =
-    library.kinds.length > mainKinds.length
-      ? library.kinds.filter(({ kind }) => !mainKinds.includes(kind) && kind !== listQuery.kind)
-      : []
-  const kinds = library.kinds
-    .filter((one) => !foldedKinds.includes(one))
-    .map(({ kind, count }) => ({ kind, count, label: libraryKinds()[kind].many }))
-  const unsearched = href({ ...listQuery, q: undefined })
-  return (
-    <>
-      {/* The key resets the uncontrolled search field when the URL changes. */}
-      <div key={href(listQuery)} className="min-w-0">
-        <ListSearchForm
-          label={t('Search the library')}
-          typed={listQuery.q ?? ''}
-          filter={search}
-          action={href({})}
-          otherFilters={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
-          all={unsearched}
-        />
-        <div className="chips-row" hidden={all === 0}>
-          <FilterLinks
-            label={t('Types')}
-            links={[{ kind: undefined, count: all, label: t('All') }, ...kinds].map(({ kind, ...link }) => ({
-              ...link,
-              href: href({ ...listQuery, kind }),
-              current: kind === listQuery.kind,
-            }))}
-          />
-        </div>
-        <ActiveFilters {...props} listQuery={listQuery} />
-      </div>
-      <MoreFilters {...props} foldedKinds={foldedKinds} listQuery={listQuery} />
-    </>
-  )
-}
-
-function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
-  if (!hasLibraryFilters(listQuery)) return null
-  const { kind, q, tag, year, discussed } = listQuery
-  const labels = {
-    kind: kind && libraryKinds()[kind].many,
-    q: q && t('“{text}”', { text: q }),
-    tag: tag && (choices.tags.find(({ key }) => key === tagSlug(tag))?.name ?? tag),
-    year,
-    discussed: discussed && discussedLabel(),
-  }
   return (
     <Chips label={t('Active filters')} className="mb-4">
-      {Object.entries(labels).map(([name, label]) =>
-        label ? (
-          <Chip key={name} href={href({ ...listQuery, [name]: undefined })} removable>
-            <bdi>{label}</bdi>
-          </Chip>
-        ) : null,
-      )}
+      {active.map(([name, label]) => (
+        <Chip key={name} href={href({ ...listQuery, [name]: undefined, page: undefined })} removable>
+          <bdi>{label}</bdi>
+        </Chip>
+      ))}
     </Chips>
-  )
-}
-
-function MoreFilters({
-  listQuery,
-  defaultSort: usualSort,
-  choices,
-  href,
-  foldedKinds,
-}: Props & { foldedKinds: Library['kinds'] }): ReactNode {
-  const { sort = usualSort } = listQuery
-  const tag = listQuery.tag && tagSlug(listQuery.tag)
-  // Tag counts cover the whole library, so hide them while another filter is active.
-  const showsCounts = !hasLibraryFilters({ ...listQuery, tag: undefined })
-  /** A chip that sets a filter, or removes it if it is set. */
-  const toggle = (name: keyof LibraryFilters, value: unknown, current: boolean, label: string, count?: number) => (
-    <Chip
-      key={String(value)}
-      href={href({ ...listQuery, [name]: current ? undefined : value })}
-      {...{ current, count }}
-    >
-      <bdi>{label}</bdi>
-    </Chip>
-  )
-  const groups = {
-    [t('Sort by')]: Object.entries(librarySorts()).map(([each, label]) => toggle('sort', each, each === sort, label)),
-    [t('Show')]: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel())],
-    [t('Tag')]: choices.tags.map(({ key, name, uses }) =>
-      toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
-    ),
-  }
-  const foldedGroups = {
-    [t('Other types')]: foldedKinds.map(({ kind, count }) =>
-      toggle('kind', kind, false, libraryKinds()[kind].many, count),
-    ),
-    [t('Year published')]: choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
-  }
-  return (
-    <details className="fold fold-row library-more">
-      <summary>
-        {t('Filter and sort')} <span>{librarySorts()[sort]}</span>
-      </summary>
-      <div className="grid gap-6 pt-1 pb-6">
-        {Object.entries(groups).map(([label, chips]) =>
-          chips.length > 0 ? (
-            <nav key={label} aria-label={label} className="min-w-0">
-              <p className="eyebrow mb-2">{label}</p>
-              <Chips>{chips}</Chips>
-            </nav>
-          ) : null,
-        )}
-        <div className="empty:hidden">
-          {Object.entries(foldedGroups).map(([label, chips]) =>
-            chips.length > 0 ? (
-              <details key={label} className="fold">
-                <summary>{label}</summary>
-                <nav aria-label={label} className="pb-3">
-                  <Chips>{chips}</Chips>
-                </nav>
-              </details>
-            ) : null,
-          )}
-        </div>
-      </div>
-    </details>
   )
 }

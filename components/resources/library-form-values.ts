@@ -19,6 +19,7 @@ export function entryFormValuesOf(entry: EntryForEditor): FormValues {
     sources: entry.sources.map(({ label, url }) => [label, url].filter(Boolean).join(' ')).join('\n'),
     ideas: entry.ideas.join('\n'),
     tags: entry.tags.join(', '),
+    startHere: entry.startHere ? 'on' : 'off',
   }
 }
 
@@ -45,6 +46,7 @@ const fieldLabels = perLanguage(
     day: t('date'),
     line: t('answer to “Why is it worth it?”'),
     tags: t('list of tags'),
+    startHere: t('choice about “Start here”'),
     ideas: t('list of questions'),
     sources: t('list of sources'),
   }),

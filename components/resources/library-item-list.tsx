@@ -1,55 +1,42 @@
 import type { ReactNode } from 'react'
-import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { formatMonth } from '#lib/date-format'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/library/view-library'
 import { minutesToRead } from '#lib/resources/library/view-library-page'
 import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
 
 export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
-export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
+type Props = { items: readonly LibraryItem[]; as?: 'h3' | 'h4' }
+
+export function LibraryItemList({ items, as: Title = 'h3' }: Props): ReactNode {
   return (
-    <ul className="card entry-rows">
+    <ul className="library-rows">
       {items.map((item) => (
-        <IconListRow
-          key={item.id}
-          as="h3"
-          kind={item.kind}
-          title={item.title}
-          href={itemPath(item)}
-          facts={<LibraryItemMetadata item={item} />}
-        >
-          {item.line}
-        </IconListRow>
+        <li key={item.id}>
+          <div className="library-row-head">
+            <Title>
+              <TextLink href={itemPath(item)} className="title-link">
+                <bdi dir={directionOf(item.title)}>{item.title}</bdi>
+              </TextLink>
+            </Title>
+            <p className="fact">
+              {itemFactsOf(item)} {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
+            </p>
+          </div>
+          {item.line ? <p dir={directionOf(item.line)}>{item.line}</p> : null}
+        </li>
       ))}
     </ul>
   )
 }
 
-/** An item's metadata line: type, author, year and so on. `url` overrides the item's URL, to link to a part of it. */
-export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
-  const length = item.page && t('{minutes} min', { minutes: minutesToRead(item.page.words) })
+/** An item's type, and its author or else its website. A page of our own also says how long it is. */
+export function itemFactsOf(item: LibraryItem): string {
   // Unicode isolates keep a right-to-left name from reordering the text around it.
   const author = item.author && `\u2068${item.author}\u2069`
-  return (
-    <>
-      {[itemKindName(item), author, item.year, length, mentionCountText(item)].filter(Boolean).join(' · ')}
-      {url ? (
-        <>
-          {' · '}
-          <a href={url} rel="noopener" className="text-muted">
-            {displayHostOf(url)}
-          </a>
-        </>
-      ) : null}{' '}
-      {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
-    </>
-  )
-}
-
-function mentionCountText({ mentionCount, lastMentionDay }: LibraryItem): string | null {
-  if (mentionCount > 1)
-    return mentionCount === 2 ? t('Mentioned twice') : t('Mentioned {count} times', { count: mentionCount })
-  return lastMentionDay && t('Mentioned in {months}', { months: formatMonth(new Date(lastMentionDay), 'UTC') })
+  const host = item.url && displayHostOf(item.url)
+  const length = item.page && t('{minutes} min', { minutes: minutesToRead(item.page.words) })
+  return [itemKindName(item), author || host, length].filter(Boolean).join(' · ')
 }

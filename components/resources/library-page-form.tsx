@@ -15,6 +15,7 @@ import { textRefOfLibraryPage } from '#lib/notes/editing/view-library-page-ref'
 import { type EntryStatus, entryKinds } from '#lib/resources/library/view-library-page'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 import { t } from '#lib/translation/t'
+import { StartHereField } from './library-start-here-field.tsx'
 
 const scope = 'entry'
 
@@ -98,6 +99,7 @@ export function LibraryPageForm({ who, action, values, history, status }: Props)
         hint={t('One source per line: what it is, then its web address if it has one.')}
         rows={3}
       />
+      <StartHereField {...field('startHere')} />
       <SaveAndPublishButtons isPublished={isPublished} unpublish="withdraw" />
       <VersionList history={history} />
     </form>

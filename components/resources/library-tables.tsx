@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -13,7 +13,7 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
   return (
     <Table
       caption={t('Resources and pages')}
-      columns={[{ label: t('Title') }, { label: t('Type') }, { label: t('Author') }, { label: t('Year') }]}
+      columns={[{ label: t('Title') }, { label: t('Type') }, { label: t('Author') }, { label: t('Tags') }]}
       rows={items.map((item) => ({
         key: item.id,
         cells: [
@@ -24,7 +24,8 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
             >
               {item.title}
             </TextLink>{' '}
-            {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
+            {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}{' '}
+            {item.startHere ? <Badge tone="yes">{t('Start here')}</Badge> : null}
           </span>,
           itemKindName(item),
           item.author && (
@@ -32,11 +33,23 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
               {item.author}
             </span>
           ),
-          item.year,
+          item.tags.length > 0 ? <TagNames key="tags" tags={item.tags} /> : null,
         ],
       }))}
     />
   )
+}
+
+/** Each tag links to the list of the entries that have it. */
+function TagNames({ tags }: { tags: readonly string[] }): ReactNode {
+  return tags.map((tag, at) => (
+    <Fragment key={tag}>
+      {at > 0 ? ', ' : null}
+      <TextLink className="title-link" href={paths.organizeLibrary({ tag })}>
+        <bdi>{tag}</bdi>
+      </TextLink>
+    </Fragment>
+  ))
 }
 
 /** Links that are dead, or that we couldn't check, with the reason. */

@@ -12,6 +12,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
+import { StartHereField } from './library-start-here-field.tsx'
 
 const scope = 'resource'
 
@@ -82,6 +83,7 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
           rows={2}
         />
       )}
+      {isSuggestion ? null : <StartHereField {...field('startHere')} />}
       <div>
         <SubmitButton>{button}</SubmitButton>
       </div>

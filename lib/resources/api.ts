@@ -24,6 +24,7 @@ const resource = z.strictObject({
   year: z.int().nullable(),
   line: z.string(),
   tags: z.array(z.string()),
+  startHere: z.boolean(),
   mentionCount: count,
   meetingCount: count,
   lastMentionDay: z.iso.date().nullable(),
@@ -34,6 +35,7 @@ const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((v
 /** The resource form's fields, typed as the API returns them, so that a client can post back a resource it has read. */
 const resourceApiBody = resourceBody.extend({
   otherNames: otherNames.exactOptional(),
+  startHere: z.boolean().describe('Whether it is one of the up to three entries under “Start here”.').exactOptional(),
   url: orNull(url),
   author: orNull(author),
   year: orNull(year),
@@ -97,7 +99,7 @@ export const createResource = operation({
   body: resourceApiBody,
   examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
-  refusals: { ...organizerRefusals, 409: ['already-in-library'] },
+  refusals: { ...organizerRefusals, 409: ['already-in-library', 'start-here-full'] },
 })
 
 export const editResource = operation({
@@ -105,13 +107,17 @@ export const editResource = operation({
   path: '/api/organize/resources/{resourceId}',
   tag: 'library',
   summary:
-    'Replaces the fields of a resource. Send the `revision` that you read. Without `otherNames`, the saved ones stay.',
+    'Replaces the fields of a resource. Send the `revision` that you read. Without `otherNames` or `startHere`, the saved value stays.',
   byToken: true,
   params: resourceParams,
   body: resourceApiBody.extend({ revision: revisionNumber }),
   examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
-  refusals: { ...organizerRefusals, ...noSuchResource, 409: ['edited-meanwhile', 'already-in-library'] },
+  refusals: {
+    ...organizerRefusals,
+    ...noSuchResource,
+    409: ['edited-meanwhile', 'already-in-library', 'start-here-full'],
+  },
 })
 
 export const changeResourceStatus = operation({

@@ -6,6 +6,7 @@ import { libraryEditRefusal } from '#lib/resources/library/commands-library-page
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { mergeResourceFields } from '#lib/resources/library/rules-fields'
 import type { ResourceInput } from '#lib/resources/library/schema'
+import { lockAndCheckStartHere } from '#lib/resources/library/start-here'
 import * as store from '#lib/resources/library/store'
 import { deleteSuggestionsByUrl } from '#lib/resources/library/store'
 import { findResourceByUrl, mergeMentions, readNormalizedUrlKeys } from '#lib/resources/mentions/store'
@@ -35,6 +36,9 @@ export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string)
 export async function addResource(actor: Actor, input: ResourceInput): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
+    const marked = await lockAndCheckStartHere(tx, input)
+    if (!marked.ok) return marked
+
     if (input.url) {
       const claimed = await lockAndCheckUrlIsFree(tx, input.url)
       if (!claimed.ok) return claimed
@@ -68,6 +72,10 @@ export async function editResource(
     const [key, keyBefore] = await readNormalizedUrlKeys(tx, [input.url ?? '', before.url ?? ''])
     const claimed = input.url && key !== keyBefore ? await lockAndCheckUrlIsFree(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
+
+    const marked = await lockAndCheckStartHere(tx, input, before.id)
+    if (!marked.ok) return marked
+
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
       return editConflict(
         t('Someone else just saved this resource.'),

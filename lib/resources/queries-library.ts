@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
+import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
@@ -10,20 +11,25 @@ import * as store from '#lib/resources/library/store-library'
 import { resourceKindOrder } from '#lib/resources/library/view'
 import {
   type Library,
-  type LibraryChoices,
   type LibraryFilters,
   type LibraryItem,
   type LibraryKind,
+  type LibraryTag,
   libraryKindOrder,
 } from '#lib/resources/library/view-library'
-import { findResourceByUrl } from '#lib/resources/mentions/store'
+import { findLinkedItemIds, findResourceByUrl } from '#lib/resources/mentions/store'
 import { listCommonTags } from '#lib/resources/tags/tags'
 import { ok, type Result } from '#lib/result'
 import { noSuchResource } from './commands-resources.ts'
 
 const perPage = 24
-const tagsOffered = 24
+const tagsOffered = 7
 const duplicatesShown = 5
+
+function selectionOf(actor: Actor, filters: LibraryFilters, ids?: ReadonlySet<string>): store.Selection {
+  const { tag, year, discussed, untagged, start } = filters
+  return { tag, year, discussed, untagged, start, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
+}
 
 /** Reads one page of resources and library pages; only organizers get drafts. `ids` limits it to search matches. */
 export async function getLibrary(
@@ -31,32 +37,38 @@ export async function getLibrary(
   filters: LibraryFilters = {},
   ids?: ReadonlySet<string>,
 ): Promise<Library> {
-  const { kind, tag, year, discussed, sort = 'recent' } = filters
-  const which = { tag, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
+  const { kind, sort = 'recent' } = filters
+  const which = { ...selectionOf(actor, filters, ids), kinds: kind && [kind] }
   const read = (page: number) =>
-    store.listLibraryItems(db(), { ...which, kinds: kind && [kind] }, sort, {
-      offset: (page - 1) * perPage,
-      limit: perPage,
-    })
-  const [counts, requestedItems] = await Promise.all([
-    store.countLibraryItemsByKind(db(), which),
-    read(filters.page ?? 1),
-  ])
-  const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
-  const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
-  const pages = Math.max(1, Math.ceil(found / perPage))
+    store.listLibraryItems(db(), which, sort, { offset: (page - 1) * perPage, limit: perPage })
+  const [counts, requestedItems] = await Promise.all([getLibraryCounts(actor, filters, ids), read(filters.page ?? 1)])
+
   // A bookmarked or shared link may ask for a page that no longer exists, so fall back to the last page.
-  const page = Math.min(filters.page ?? 1, pages)
-  const items = requestedItems.length === 0 && found > 0 ? await read(page) : requestedItems
-  return { items, found, kinds: kinds.filter(({ count }) => count > 0), page, pages }
+  const page = Math.min(filters.page ?? 1, counts.pages)
+  const items = requestedItems.length === 0 && counts.found > 0 ? await read(page) : requestedItems
+  return { ...counts, items, page }
+}
+
+/** The numbers of `getLibrary`, without reading any item. */
+export async function getLibraryCounts(
+  actor: Actor,
+  filters: LibraryFilters = {},
+  ids?: ReadonlySet<string>,
+): Promise<Pick<Library, 'found' | 'kinds' | 'pages'>> {
+  const counts = await store.countLibraryItemsByKind(db(), selectionOf(actor, filters, ids))
+
+  const kinds = libraryKindOrder.map((kind) => ({ kind, count: counts.get(kind) ?? 0 }))
+  const found = sumOf(counts, filters.kind ? [filters.kind] : libraryKindOrder)
+  return { found, kinds: kinds.filter(({ count }) => count > 0), pages: Math.max(1, Math.ceil(found / perPage)) }
 }
 
 const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[]) =>
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
-export async function getLibraryFilterOptions(_actor: Actor): Promise<LibraryChoices> {
-  const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listPublicationYears(db())])
-  return { tags, years }
+/** The tags that the library's page offers, the most used first. */
+export async function getMostUsedTags(_actor: Actor): Promise<LibraryTag[]> {
+  const tags = await listCommonTags(db(), tagsOffered)
+  return tags.toSorted((one, other) => other.uses - one.uses)
 }
 
 type ApiResource = Omit<LibraryItem, 'page'>
@@ -97,6 +109,13 @@ export async function getResourceById(_actor: Actor, id: string): Promise<Result
 
 export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
   return findResourceByUrl(db(), url)
+}
+
+/** The resource that has or had this URL, or the entry whose page on this site it is. Null if there is none. */
+export async function getLibraryItemIdByUrl(_actor: Actor, url: string): Promise<string | null> {
+  const own = url.startsWith(`${env().siteUrl}/`) ? [new URL(url).pathname] : []
+  const [found] = await findLinkedItemIds(db(), [url, ...own])
+  return found?.id ?? null
 }
 
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */

@@ -9,7 +9,8 @@ import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
 import { withoutTrackingParameters } from '#lib/tracking'
 
 /** A resource to add. `slug` defaults to one made from the title, and gets a number if it is taken. */
-export type NewResource = Pick<ResourceFields, 'title' | 'url' | 'kind'> & Partial<ResourceFields> & { slug?: string }
+export type NewResource = Pick<ResourceFields, 'title' | 'url' | 'kind'> &
+  Partial<Omit<ResourceFields, 'startHere'>> & { slug?: string }
 
 type ResourceRef = { id: string; slug: string }
 

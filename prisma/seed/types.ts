@@ -57,6 +57,7 @@ export type SeedResource = {
   author: string | null
   year: number | null
   line: string
+  startHere?: boolean
 }
 
 export type SeedTopic = { title: string; details: string }
@@ -71,6 +72,7 @@ export type SeedEntry = {
   day: string
   sources: { label: string; url: string | null }[]
   ideas: string[]
+  startHere?: boolean
   markdown: string
 }
 

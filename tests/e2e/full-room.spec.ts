@@ -384,6 +384,6 @@ test('a practice board never says that its notes are public', async ({ page }) =
 
 test('a visitor is told why suggesting a link needs signing in', async ({ page }) => {
   await page.goto('/resources')
-  await page.getByRole('link', { name: 'Suggest a link' }).click()
+  await page.getByRole('link', { name: 'Add a link' }).click()
   await expect(page.getByText('so that the organizers know who it’s from')).toBeVisible()
 })

@@ -17,24 +17,19 @@ test.describe('on a phone without JavaScript', () => {
   test('results are on the first screen, filters combine, and tags are links', async ({ page }) => {
     const titles = page.getByRole('main').getByRole('heading', { level: 3 })
     await page.goto('/resources')
+    await page.getByRole('link', { name: /^Show all \d+$/ }).click()
     await expect(titles).toHaveCount(24)
     await page.getByRole('link', { name: 'Next page' }).click()
-    await expect(page).toHaveURL('/resources?page=2')
-    await page
-      .getByRole('navigation', { name: 'Types' })
-      .getByRole('link', { name: /^Papers/ })
-      .click()
-    await expect(page).toHaveURL('/resources?kind=paper')
+    await expect(page).toHaveURL('/resources?sort=recent&page=2')
+    await page.getByLabel('Type').selectOption('Papers')
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(page).toHaveURL('/resources?kind=paper&sort=recent')
     await expect(titles.first()).toBeInViewport({ ratio: 1 })
 
-    for (const [group, name] of [
-      ['Tag', 'raft'],
-      ['Sort by', 'Title'],
-    ] as const) {
-      await page.getByText('Filter and sort').click()
-      await page.getByRole('navigation', { name: group, exact: true }).getByRole('link', { name, exact: true }).click()
-    }
-    await expect(page).toHaveURL('/resources?kind=paper&tag=raft&sort=title')
+    await page.goto('/resources?kind=paper&tag=raft')
+    await page.getByLabel('Sort by').selectOption('Title')
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(page).toHaveURL('/resources?tag=raft&kind=paper&sort=title')
     await expect(titles).toContainText(['In Search of an Understandable Consensus Algorithm'])
     await page.getByRole('searchbox', { name: 'Search the library' }).fill('understandable')
     await page.getByRole('button', { name: 'Find' }).click()
@@ -48,6 +43,66 @@ test.describe('on a phone without JavaScript', () => {
     await expect(page.getByRole('heading', { name: 'Talks' })).toBeVisible()
   })
 })
+
+test('the first page says what to read, and a menu gives the plain list', async ({ page }) => {
+  const main = page.getByRole('main')
+  const startHere = main.getByRole('region', { name: 'Start here' })
+  await page.goto('/resources')
+  await expect(startHere.getByRole('link')).toHaveCount(3)
+  await expect(main.getByRole('navigation', { name: 'Tags' }).locator('a[href^="/tags/"]')).toHaveCount(7)
+  const topics = main.getByRole('region', { name: 'Came up at our table' }).getByRole('heading', { level: 3 })
+  await expect(topics.first().getByRole('link')).toHaveAttribute('href', /^\/notes\//)
+  await expect(main.getByRole('button', { name: 'Apply' })).toBeHidden()
+
+  await main.getByLabel('Type').focus()
+  await main.getByLabel('Type').selectOption('Books')
+  await expect(page).toHaveURL('/resources?kind=book')
+  await expect(startHere).toHaveCount(0)
+  await expect(main.getByLabel('Type')).toBeFocused()
+  await page.goBack()
+  await expect(startHere).toBeVisible()
+  await expect(main.getByLabel('Type')).toHaveValue('')
+})
+
+test('a pasted link finds its entry whatever is filtered, or can be added', async ({ page }) => {
+  const main = page.getByRole('main')
+  const paste = async (text: string) => {
+    await main.getByRole('searchbox').fill(text)
+    await main.getByRole('searchbox').press('Enter')
+  }
+  await page.goto('/resources?kind=book')
+  await paste('Watch this: https://youtu.be/k10_trKtKNk?si=shared')
+  await expect(main.getByRole('heading', { level: 3 })).toHaveText(['A 15-minute introduction to distributed systems'])
+
+  await paste(`https://example.org/new?utm_campaign=${'long'.repeat(100)}`)
+  await expect(main.getByRole('link', { name: 'Add this link' })).toHaveAttribute(
+    'href',
+    '/suggest?url=https%3A%2F%2Fexample.org%2Fnew',
+  )
+})
+
+for (const javaScriptEnabled of [true, false])
+  test(`a fourth entry for Start here keeps its form ${javaScriptEnabled ? 'with' : 'without'} JavaScript`, async ({
+    browser,
+  }) => {
+    const page = await (await browser.newContext({ javaScriptEnabled })).newPage()
+    const mark = page.getByRole('checkbox', { name: 'Show under “Start here”' })
+    await signInAs(page, 'organizer')
+    await page.goto('/organize/library')
+    await page.getByRole('link', { name: 'Start here' }).click()
+    await expect(page.getByRole('row').filter({ hasText: 'Start here' })).toHaveCount(3)
+    await page.getByRole('link', { name: 'Study notes: distributed systems' }).click()
+    await expect(mark).toBeChecked()
+
+    await page.goto('/organize/library/resources/new')
+    await page.getByLabel('Title').fill('One too many')
+    await mark.check()
+    await page.getByRole('button', { name: 'Add to library' }).click()
+    await expect(mark).toHaveAccessibleDescription(/already has three entries: “A 15-minute introduction/)
+    await expect(mark).toBeChecked()
+    await expect(page.getByLabel('Title')).toHaveValue('One too many')
+    await page.context().close()
+  })
 
 for (const javaScriptEnabled of [true, false])
   test(`a suggestion is approved, placed on the curve and merged ${javaScriptEnabled ? 'with' : 'without'} JavaScript`, async ({
@@ -68,7 +123,7 @@ for (const javaScriptEnabled of [true, false])
     }
 
     await member.goto('/resources')
-    await member.getByRole('link', { name: 'Suggest a link' }).click()
+    await member.getByRole('link', { name: 'Add a link' }).click()
     await paste(url)
     await expect(member.getByText('We couldn’t read that page.')).toBeVisible()
     await member.getByLabel('Title').fill(title)

@@ -24,7 +24,7 @@ test('an organizer writes, previews and publishes an entry, and a reader navigat
   await organizer.getByRole('button', { name: 'Save and publish' }).click()
   await expect(organizer.getByText('Published. Everyone can read it now.')).toBeVisible()
 
-  await reader.goto('/resources')
+  await reader.goto('/resources?kind=page')
   await reader.getByRole('link', { name: 'Clocks that disagree' }).click()
   await expect(reader.getByRole('heading', { level: 1, name: 'Clocks that disagree' })).toBeVisible()
   await reader.getByRole('navigation', { name: 'Contents', exact: true }).getByRole('link', { name: 'Many' }).click()

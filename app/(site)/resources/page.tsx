@@ -1,27 +1,32 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { Page } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
-import { LibraryFilter } from '#components/resources/library-filter.tsx'
+import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
+import { LibraryTags, StartHere, TopicsWithItems } from '#components/resources/library-first-page.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
+import { LibraryMenus } from '#components/resources/library-menus.tsx'
+import { LibrarySearchField } from '#components/resources/library-search-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty-state.tsx'
-import type { Actor } from '#lib/auth/actor'
+import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/http/current-request'
-import { requireRequestContext } from '#lib/http/request-context'
-import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { parseLibraryQuery } from '#lib/resources/library/schema-library'
 import { hasLibraryFilters, type LibraryFilters, libraryKinds } from '#lib/resources/library/view-library'
-import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
-import { type Filter, filterListBySearch } from '#lib/search/queries'
 import { t } from '#lib/translation/t'
+import { type LibraryPageData, loadLibraryPage } from './load-library-page.ts'
 
 type Props = PageProps<'/resources'>
 
 const href = ({ kind, ...listQuery }: LibraryFilters) => paths.resources(kind, listQuery)
+
+/** Like `href`, but never the first page: without a filter, it names the order. */
+const listHref = (listQuery: LibraryFilters) =>
+  href(hasLibraryFilters(listQuery) ? listQuery : { ...listQuery, sort: listQuery.sort ?? 'recent' })
 
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
   const { kind, page } = parseLibraryQuery(await searchParams) ?? {}
@@ -33,73 +38,115 @@ export async function generateMetadata({ searchParams }: Props): Promise<Metadat
 }
 
 export default async function ResourcesPage({ searchParams }: Props): Promise<ReactNode> {
-  const listQuery = parseLibraryQuery(await searchParams)
-  if (!listQuery) return notFoundPage(t('Our library has no section like that.'))
+  const asked = parseLibraryQuery(await searchParams)
+  if (!asked) return notFoundPage(t('Our library has no section like that.'))
+
   const actor = await currentActor()
-  const search = await searchLibraryWithRateLimit(actor, listQuery.q ?? '')
-  const [library, choices] = await Promise.all([
-    getLibrary(actor, listQuery, search?.ids),
-    getLibraryFilterOptions(actor),
-  ])
-  const isEmpty = library.found === 0 && !hasLibraryFilters(listQuery)
+  const data = await loadLibraryPage(actor, asked)
+  const { listQuery, library, search, firstPage, tags } = data
+  const addPath = mayEditLibrary(actor) ? paths.organizeResource('new') : paths.suggest()
+  const isFiltered = hasLibraryFilters(listQuery)
+  if (library.found === 0 && !isFiltered) return <EmptyLibrary addPath={addPath} />
+
   return (
-    <Page>
-      <PageHeader
-        className="max-sm:-mt-4 max-sm:mb-4 max-sm:gap-x-3"
-        title={t('Library')}
-        actions={
-          <>
-            <ButtonLink href={paths.tags()} variant="quiet" size="small">
-              {t('Tags')}
-            </ButtonLink>
-            <ButtonLink
-              href={mayEditLibrary(actor) ? paths.organizeResource('new') : paths.suggest()}
-              variant="secondary"
-              size="small"
-            >
-              {mayEditLibrary(actor) ? t('Add a resource') : t('Suggest a link')}
-            </ButtonLink>
-          </>
-        }
-      />
-      {isEmpty ? (
-        <EmptyState>{t('Nothing here yet. We add what comes up at our table.')}</EmptyState>
-      ) : (
-        <div className="library">
-          <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="recent" />
-          {library.found > 0 ? (
-            <section>
-              <h2 className="sr-only">
-                {listQuery.kind ? libraryKinds()[listQuery.kind].many : t('Everything')} {library.found}
-              </h2>
-              <LibraryItemList items={library.items} />
-              <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
-            </section>
-          ) : (
-            <EmptyState
-              className="self-start"
-              action={
-                <ButtonLink href={paths.resources()} variant="secondary">
-                  {t('Show everything')}
-                </ButtonLink>
-              }
-            >
-              {t('Nothing found. Try fewer words or filters.')}
-            </EmptyState>
-          )}
-        </div>
-      )}
+    <Page className="max-sm:pt-5">
+      <header className="library-head">
+        <h1 className="heading-tight text-display">{t('Library')}</h1>
+        {/* The key resets the uncontrolled field when the URL changes. */}
+        <LibrarySearchField
+          key={href(listQuery)}
+          typed={listQuery.q ?? ''}
+          count={isFiltered ? null : library.found}
+          problem={search?.problem ?? null}
+          unsearched={href({ ...listQuery, q: undefined, page: undefined })}
+        />
+        <ButtonLink href={addPath} variant="secondary">
+          {t('Add a link')}
+        </ButtonLink>
+      </header>
+      <StartHere items={firstPage?.startHere ?? []} />
+      <div className={cx('library-columns', firstPage && 'library-columns-first')}>
+        <LibraryTags tags={tags} />
+        <section aria-labelledby="library-list" className="min-w-0">
+          <div className="library-bar">
+            <h2 id="library-list">{headingOf(data)}</h2>
+            <LibraryMenus
+              current={href({ ...listQuery, page: undefined })}
+              menus={[typeMenuOf(listQuery, library.kinds, listHref), sortMenuOf(listQuery, 'recent', listHref)]}
+            />
+          </div>
+          <ActiveLibraryFilters listQuery={listQuery} tagName={data.tagName} href={href} />
+          <SearchNotice search={search} />
+          <Entries {...data} />
+        </section>
+      </div>
     </Page>
   )
 }
 
-/** Searches the library. Has the same rate limit as the search page. */
-async function searchLibraryWithRateLimit(actor: Actor, typed: string): Promise<Filter | null> {
-  if (typed.trim() === '') return null
-  const limited = await limitTypeaheadRequests(
-    actor.kind === 'member' ? actor.id : null,
-    requireRequestContext().address,
+function headingOf({ firstPage, library }: LibraryPageData): string {
+  if (firstPage?.topics.length) return t('Came up at our table')
+  return t('{count, plural, one {# entry} other {# entries}}', { count: library.found })
+}
+
+function SearchNotice({ search }: Pick<LibraryPageData, 'search'>): ReactNode {
+  if (search?.similar)
+    return (
+      <Notice title={t('No exact match.')} className="mb-4">
+        {t('These come closest.')}
+      </Notice>
+    )
+  if (!search?.link || search.link.isKnown) return null
+
+  return (
+    <div className="library-offer">
+      <div className="min-w-0">
+        <p className="font-semibold">{t('That link isn’t in the library yet.')}</p>
+        <p dir="ltr" className="fact truncate text-muted">
+          {search.link.url}
+        </p>
+      </div>
+      <ButtonLink href={paths.suggest(search.link.url)}>{t('Add this link')}</ButtonLink>
+    </div>
   )
-  if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message }
-  return filterListBySearch(actor, typed, ['resource', 'page'])
+}
+
+function Entries({ listQuery, library, search, firstPage }: LibraryPageData): ReactNode {
+  if (firstPage?.topics.length)
+    return (
+      <>
+        <TopicsWithItems topics={firstPage.topics} more={firstPage.more} />
+        <p className="border-line border-t pt-5">
+          <ButtonLink href={listHref({})} variant="secondary">
+            {t('Show all {count, number}', { count: library.found })}
+          </ButtonLink>
+        </p>
+      </>
+    )
+  if (library.found > 0)
+    return (
+      <>
+        <LibraryItemList items={library.items} />
+        <Pager page={library.page} pages={library.pages} href={(page) => listHref({ ...listQuery, page })} />
+      </>
+    )
+  if (search?.link?.isKnown === false) return null
+
+  const showEverything = (
+    <ButtonLink href={listHref({})} variant="secondary">
+      {t('Show everything')}
+    </ButtonLink>
+  )
+  return <EmptyState action={showEverything}>{t('Nothing found. Try fewer words or filters.')}</EmptyState>
+}
+
+function EmptyLibrary({ addPath }: { addPath: string }): ReactNode {
+  return (
+    <Page className="max-sm:pt-5">
+      <h1 className="heading-tight text-display">{t('Library')}</h1>
+      <EmptyState action={<ButtonLink href={addPath}>{t('Add a link')}</ButtonLink>}>
+        {t('Nothing here yet. We add what comes up at our table.')}
+      </EmptyState>
+    </Page>
+  )
 }

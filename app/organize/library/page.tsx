@@ -4,27 +4,33 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
+import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { LibraryFilter } from '#components/resources/library-filter.tsx'
+import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
+import { LibraryMenus } from '#components/resources/library-menus.tsx'
 import { LibraryItemTable } from '#components/resources/library-tables.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
 import { PendingSuggestionsNotice } from '#components/resources/suggestion-lists.tsx'
+import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { Chip, Chips } from '#components/ui/chip.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { parseLibraryQuery } from '#lib/resources/library/schema-library'
-import { hasLibraryFilters } from '#lib/resources/library/view-library'
+import { hasLibraryFilters, type Library, type LibraryFilters } from '#lib/resources/library/view-library'
 import { getDeadLinkReport } from '#lib/resources/link-check/link-check'
 import { getBrokenLinks } from '#lib/resources/mentions/queries'
-import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
+import { getLibrary } from '#lib/resources/queries-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions/suggestions'
-import { filterListBySearch } from '#lib/search/queries'
+import { getTag } from '#lib/resources/tags/tags'
+import { type Filter, filterListBySearch } from '#lib/search/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: library'), robots: { index: false } })
 
 const href = paths.organizeLibrary
+const usualSort = 'added'
 
 export default async function OrganizeLibraryPage({
   searchParams,
@@ -34,9 +40,9 @@ export default async function OrganizeLibraryPage({
   const asked = await searchParams
   const listQuery = parseLibraryQuery(asked) ?? {}
   const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
-  const [library, choices, waiting, checks, broken] = await Promise.all([
-    getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
-    getLibraryFilterOptions(actor),
+  const [library, tag, waiting, checks, broken] = await Promise.all([
+    getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? usualSort }, search?.ids),
+    listQuery.tag ? getTag(actor, listQuery.tag) : null,
     countWaitingSuggestions(actor),
     getDeadLinkReport(actor),
     getBrokenLinks(actor),
@@ -64,7 +70,7 @@ export default async function OrganizeLibraryPage({
       <PendingSuggestionsNotice count={waiting} />
       {checks.ok && broken.ok ? <LinkProblemsNotice checks={checks.value} broken={broken.value} /> : null}
       {library.found > 0 || hasLibraryFilters(listQuery) ? (
-        <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
+        <Filters listQuery={listQuery} kinds={library.kinds} search={search} tagName={tag?.name} />
       ) : null}
       {library.found > 0 ? (
         <LibraryItemTable items={library.items} />
@@ -77,5 +83,55 @@ export default async function OrganizeLibraryPage({
       )}
       <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
     </Page>
+  )
+}
+
+type FiltersProps = {
+  listQuery: LibraryFilters
+  kinds: Library['kinds']
+  search: Filter | null
+  tagName: string | undefined
+}
+
+function Filters({ listQuery: asked, kinds, search, tagName }: FiltersProps): ReactNode {
+  const listQuery = { ...asked, page: undefined }
+  const { untagged, start } = listQuery
+  const unsearched = href({ ...listQuery, q: undefined })
+  const unmarked = { ...listQuery, untagged: undefined, start: undefined }
+  const sort = sortMenuOf(listQuery, usualSort, href)
+
+  return (
+    <>
+      {/* The key resets the uncontrolled search field when the URL changes. */}
+      <ListSearchForm
+        key={href(listQuery)}
+        label={t('Search the library')}
+        typed={listQuery.q ?? ''}
+        filter={search}
+        action={href()}
+        otherFilters={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
+        all={unsearched}
+      />
+      <div className="mb-4 flex flex-wrap items-center gap-2">
+        <nav aria-label={t('Show')}>
+          <Chips>
+            <Chip href={href(unmarked)} current={!untagged && !start}>
+              {t('All')}
+            </Chip>
+            <Chip href={href({ ...unmarked, tag: undefined, untagged: true })} current={Boolean(untagged)}>
+              {t('No tag')}
+            </Chip>
+            <Chip href={href({ ...unmarked, start: true })} current={Boolean(start)}>
+              {t('Start here')}
+            </Chip>
+          </Chips>
+        </nav>
+        <LibraryMenus current={href(listQuery)} menus={[typeMenuOf(listQuery, kinds, href)]} />
+        <SortMenu
+          orders={sort.options.map(({ value, label, href }) => ({ label, href, current: value === sort.value }))}
+        />
+      </div>
+      <ActiveLibraryFilters listQuery={listQuery} tagName={tagName} href={href} except={['untagged', 'start']} />
+    </>
   )
 }

@@ -5,6 +5,8 @@ import { attendanceCount } from '#lib/events/attendance/store'
 import { calendarUidOf } from '#lib/events/calendar/queries'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
+import { listLatestTopicsWithItems } from '#lib/resources/first-page'
+import { listStartHere } from '#lib/resources/library/start-here'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readSiteTexts } from '#lib/site/store'
 import { defaultSite } from '#lib/site/view-default-site'
@@ -38,6 +40,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     await store.listPublishedPageSummaries(tx),
     await store.listResources(tx),
     await store.listTags(tx),
+    { startHere: await listStartHere(tx), topics: await listLatestTopicsWithItems(tx) },
   )
   const layout: PageLayout = {
     name: site.name,

@@ -308,6 +308,7 @@ export const recordSchemas = {
     year: count.nullable(),
     line: text,
     tags: list,
+    startHere: flag.default(false),
     /** Former URLs and titles that still lead to this resource, normalized for comparison. */
     formerKeys: z.array(text),
     /** The normalized URLs and titles of the resources that were merged into this one. */
@@ -331,6 +332,7 @@ export const recordSchemas = {
     sources: z.array(z.object({ label: text, url: url.nullable() })),
     ideas: list,
     tags: list,
+    startHere: flag.default(false),
     createdAt: instant,
     updatedAt: instant,
     publishedAt: instant.nullable(),

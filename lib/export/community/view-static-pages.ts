@@ -1,10 +1,11 @@
-import { formatDay, formatEventTime, type HourCycle, zoneName } from '#lib/date-format'
+import { formatDay, formatEventTime, formatMonth, type HourCycle, zoneName } from '#lib/date-format'
 import { formatShortPlace } from '#lib/events/view'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
+import { itemKindName, type LibraryItem } from '#lib/resources/library/view-library'
 import { entryKinds } from '#lib/resources/library/view-library-page'
-import type { LinkSource } from '#lib/resources/mentions/view'
+import type { LinkSource, TopicWithItems } from '#lib/resources/mentions/view'
 import { curveStages } from '#lib/resources/tags/view'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
@@ -234,11 +235,32 @@ function listItemOfTag({ name, definition, source, stage }: TagRow): Item {
   }
 }
 
+function listItemOfLibraryItem(item: LibraryItem): Item {
+  const link = item.page ? { path: pagePath(item) } : { url: item.url }
+  return { title: item.title, ...link, facts: joinWithDots(itemKindName(item), item.author), line: item.line }
+}
+
+type FirstInLibrary = { startHere: readonly LibraryItem[]; topics: readonly TopicWithItems[] }
+
+/** The static library's overview, in the order of the site's. `lists` are the links to its other pages. */
+function staticLibraryOverview({ startHere, topics }: FirstInLibrary, lists: Item[]): StaticPage[] {
+  const first = [
+    ...(startHere.length > 0 ? [{ heading: t('Start here'), items: startHere.map(listItemOfLibraryItem) }] : []),
+    ...topics.map(({ title, day, items }) => ({
+      heading: joinWithDots(title, formatMonth(new Date(day), 'UTC')),
+      items: items.map(listItemOfLibraryItem),
+    })),
+  ]
+  const all = { ...(first.length > 0 && { heading: t('Everything') }), items: lists }
+  return paginate('library', t('Library'), lists, () => [...first, all])
+}
+
 /** The static library's index pages: an overview, and lists of pages, of each kind of resource, and of tags. */
 export function staticLibraryLists(
   pages: readonly PageItem[],
   resources: readonly ResourceRow[],
   tags: readonly TagRow[],
+  first: FirstInLibrary,
 ): StaticPage[] {
   const category = <Row>(name: string, title: string, rows: readonly Row[], itemOf: (row: Row) => Item) => {
     if (rows.length === 0) return []
@@ -255,7 +277,7 @@ export function staticLibraryLists(
     ...category('tags', t('Tags'), tags, listItemOfTag),
   ]
   const items = categories.map(({ item }) => item)
-  return [...paginate('library', t('Library'), items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
+  return [...staticLibraryOverview(first, items), ...categories.flatMap(({ sheets }) => sheets)]
 }
 
 export function nonEmptySections({ sections }: StaticPage): Section[] {

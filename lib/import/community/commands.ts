@@ -6,6 +6,7 @@ import { findDeletedOrChangedAddresses, readSkipReasons } from '#lib/import/peop
 import type { Problem, SourceFile } from '#lib/import/planned-item-types'
 import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { OnProgress } from '#lib/import/view'
+import { lockAndCountFreeStartHerePlaces } from '#lib/resources/library/start-here'
 import { countWords } from '#lib/resources/library/view-library-page'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { upsertWikiLinkTargets } from '#lib/resources/mentions/store'
@@ -197,7 +198,13 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
   // Write tags first, since a tag keeps the spelling that it is first saved with.
   await fillInTagDefinitions(tx, lists.tags)
-  const resources = withUniqueSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
+
+  // The site's own choices for “Start here” stay, and the export's take the places that are left.
+  const free = await lockAndCountFreeStartHerePlaces(tx)
+  const marked = [...lists.resources, ...lists.pages].filter(({ startHere }) => startHere).slice(0, free)
+  const withMark = <Row extends (typeof marked)[number]>(row: Row) => ({ ...row, startHere: marked.includes(row) })
+
+  const resources = withUniqueSlugs(lists.resources.map(withMark), await store.readSlugs(tx, 'Resource'))
   await store.insertRows(tx, {
     DeclinedAddress: lists['declined-links'],
     Resource: resources.map(({ formerKeys: _former, mergedKeys: _merged, ...resource }) => resource),
@@ -206,7 +213,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
       ...mergedKeys.map((key) => ({ key, rank: mergedKeyRank, resourceId: id })),
     ]),
   })
-  const pages = withUniqueSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
+  const pages = withUniqueSlugs(lists.pages.map(withMark), await store.readSlugs(tx, 'Entry'))
   const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
     const { tree } = renderExportedText(page.markdown, 'page')
     return { ...page, tree, words: Math.round(countWords(tree)) }

@@ -10,6 +10,7 @@ import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { t } from '#lib/translation/t'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
+import { lockAndCheckStartHere } from './start-here.ts'
 import * as store from './store-library-pages.ts'
 import type { EntryForEditor, EntryStatus } from './view-library-page.ts'
 
@@ -47,6 +48,9 @@ export async function createEntry(
   const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
+    const marked = await lockAndCheckStartHere(tx, input)
+    if (!marked.ok) return marked
+
     const id = newId()
     const publishedAt = intent === 'publish' ? await readDatabaseTime(tx) : null
     const slug = await insertEntry(tx, { ...toEntryText(input, text.value), id, publishedAt }, authorOf(actor))
@@ -149,6 +153,10 @@ export async function saveEntry(
       )
     if (entry.revision !== which.revision) return editConflict(t('Someone else just saved this page.'))
     if (entry.status === 'published' && intent === 'save' && isEmpty(text.value)) return emptyEntryError()
+
+    const marked = await lockAndCheckStartHere(tx, input, entry.id)
+    if (!marked.ok) return marked
+
     const now = await readDatabaseTime(tx)
     const status = statusAfter[intent]
     const isFirst = status === 'published' && entry.status === 'draft'

@@ -29,6 +29,12 @@ function list(separator: string, most: number): Field<string[]> {
   return { empty: [], toText: (items) => items.join(separator), merge }
 }
 
+const flag: Field<boolean> = {
+  empty: false,
+  toText: (value) => (value ? 'on' : 'off'),
+  merge: (stays, goes) => stays || goes,
+}
+
 const definitions = {
   title: single<string>(''),
   otherNames: list('\n', maxOtherNames),
@@ -39,6 +45,7 @@ const definitions = {
   /** One sentence on why it is worth it. */
   line: single<string>(''),
   tags: list(', ', maxTags),
+  startHere: flag,
 }
 
 export type ResourceFieldName = keyof typeof definitions

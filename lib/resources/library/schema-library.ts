@@ -9,6 +9,8 @@ const libraryQuery = z.object({
   tag: optional(searchText),
   year: optional(z.coerce.number().int().min(1).max(9999)).catch(undefined),
   discussed: checkbox.optional(),
+  untagged: checkbox.optional(),
+  start: checkbox.optional(),
   sort: librarySort.optional().catch(undefined),
   q: z.string().optional(),
   page: pageNumber,

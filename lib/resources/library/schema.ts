@@ -46,7 +46,9 @@ const isDay = (text: string) => {
   return !Number.isNaN(at.getTime()) && at.toISOString().startsWith(text)
 }
 
-/** The form that creates or edits an entry (a library page). */
+const startHere = z.union([z.boolean(), z.stringbool()], { error: tLater('Check the box or leave it blank.') })
+
+/** The form that creates or edits an entry (a library page). If `startHere` is omitted, an edit keeps the saved mark. */
 export const entryBody = z.object({
   kind: z.enum(entryKindOrder, { error: tLater('Choose a type.') }),
   title: label(tField('The title'), 120),
@@ -62,6 +64,7 @@ export const entryBody = z.object({
   sources: sourceLines.default([]),
   ideas: ideaLines.default([]),
   tags: tagList.default([]),
+  startHere: startHere.exactOptional(),
 })
 export type EntryInput = z.output<typeof entryBody>
 
@@ -73,7 +76,7 @@ export const otherNames = z
   .transform((names) => [...new Set(names)])
   .describe('Other names that people use for the resource. A name can be as long as a title.')
 
-/** The form that creates or edits a resource. If `otherNames` is omitted, an edit keeps the saved names. */
+/** The form that creates or edits a resource. If `otherNames` or `startHere` is omitted, an edit keeps it. */
 export const resourceBody = z.object({
   title: label(tField('The title'), 200),
   otherNames: prose(tField('The other names'), 4000).transform(linesOf).pipe(otherNames).exactOptional(),
@@ -89,6 +92,7 @@ export const resourceBody = z.object({
   ),
   line: prose(tField('The sentence'), 300, 'one').default(''),
   tags: tagList.default([]),
+  startHere: startHere.exactOptional(),
 } satisfies Record<ResourceFieldName, z.ZodType>)
 export type ResourceInput = z.output<typeof resourceBody>
 
@@ -100,7 +104,7 @@ export const urlBody = z.object({
   ),
 })
 
-export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)
+export const suggestionBody = resourceBody.omit({ otherNames: true, startHere: true }).extend(urlBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>
 
 /** A decision on the imported suggestions of one folder, or without `folder`, of all. */

@@ -56,6 +56,7 @@ export async function readEntry(
     sources: row.sources as unknown as EntrySource[],
     ideas: row.ideas as unknown as string[],
     tags: row.tags,
+    startHere: row.startHere,
     revision,
     updatedAt,
   }
@@ -70,7 +71,7 @@ export async function lockEntry(tx: Tx, id: string): Promise<void> {
 export type EntryText = Pick<
   EntryForEditor,
   'kind' | 'title' | 'description' | 'author' | 'day' | 'sources' | 'ideas' | 'tags'
-> & { text: Rendered; placeholderDay?: string | null }
+> & { text: Rendered; placeholderDay?: string | null; startHere?: boolean }
 
 const toColumns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   ...rest,

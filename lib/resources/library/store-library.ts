@@ -7,16 +7,18 @@ import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './vi
 import { isEntryKind } from './view-library-page.ts'
 
 /** The filters for reading resources and library pages. `ids` limits the result to the matches of a search. */
-export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
+export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed' | 'untagged' | 'start'> & {
   ids?: readonly string[] | undefined
   drafts?: boolean
 }
 
-/** The SQL condition for the filters `tag`, `discussed` and `ids`. It works on both "Resource" and "Entry". */
-function libraryFilterSql({ tag, discussed, ids }: Selection): Prisma.Sql {
+/** The SQL condition for the filters that work on both "Resource" and "Entry". */
+function libraryFilterSql({ tag, discussed, untagged, start, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
     ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
     ${discussed ? Prisma.sql`AND "meetingCount" > 0` : Prisma.empty}
+    ${untagged ? Prisma.sql`AND "tags" = '{}'` : Prisma.empty}
+    ${start ? Prisma.sql`AND "startHere"` : Prisma.empty}
     ${ids ? Prisma.sql`AND "id" = ANY(${ids}::uuid[])` : Prisma.empty}`
 }
 
@@ -48,6 +50,7 @@ const pageFields: Record<ResourceFieldName, string> = {
   year: 'left("day", 4)::int',
   line: '"description"',
   tags: '"tags"',
+  startHere: '"startHere"',
 }
 const pageFieldsSql = Prisma.raw(resourceFieldNames.map((name) => pageFields[name]).join(', '))
 
@@ -88,17 +91,4 @@ export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise
     SELECT "kind", count(*)::int FROM ${resources(which)} GROUP BY "kind"
     UNION ALL SELECT 'page', count(*)::int FROM ${pages(which)}`
   return new Map(rows.map(({ kind, count }) => [kind, count]))
-}
-
-/** The years of publication, latest first. Does one index lookup per year instead of reading all rows. */
-export async function listPublicationYears(tx: Tx): Promise<number[]> {
-  const rows = await tx.$queryRaw<{ year: number }[]>`
-    WITH RECURSIVE years("year") AS (
-      SELECT max("year") FROM "Resource"
-      UNION ALL
-      SELECT (SELECT max("year") FROM "Resource" WHERE "year" < years."year") FROM years WHERE "year" IS NOT NULL)
-    SELECT "year" FROM years WHERE "year" IS NOT NULL
-    UNION SELECT left("day", 4)::int FROM "Entry" WHERE "status" = 'published'
-    ORDER BY 1 DESC`
-  return rows.map(({ year }) => year)
 }

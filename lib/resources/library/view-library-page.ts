@@ -53,6 +53,7 @@ export type EntryForEditor = EntryItem & {
   sources: EntrySource[]
   ideas: string[]
   tags: string[]
+  startHere: boolean
   revision: number
 }
 

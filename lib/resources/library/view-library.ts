@@ -30,6 +30,9 @@ export type LibraryFilters = {
   year?: number | undefined
   /** If true, lists only items that an event's notes link to. */
   discussed?: boolean | undefined
+  untagged?: boolean | undefined
+  /** If true, lists only items that are marked for “Start here”. */
+  start?: boolean | undefined
   sort?: LibrarySort | undefined
   q?: string | undefined
   page?: number | undefined
@@ -51,7 +54,7 @@ export type Library = {
   pages: number
 }
 
-export type LibraryChoices = { tags: { key: string; name: string; uses: number }[]; years: number[] }
+export type LibraryTag = { key: string; name: string; uses: number }
 
 export function itemPath({ kind, slug }: LibraryItem): string {
   return kind === 'page' ? paths.entry(slug) : paths.resource(slug)
@@ -61,6 +64,6 @@ export function itemKindName(item: LibraryItem): string {
   return item.page ? entryKinds()[item.page.kind] : resourceKinds()[item.kind].one
 }
 
-export function hasLibraryFilters({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
-  return Boolean(kind || tag || year || discussed || q)
+export function hasLibraryFilters({ kind, tag, year, discussed, untagged, start, q }: LibraryFilters): boolean {
+  return Boolean(kind || tag || year || discussed || untagged || start || q)
 }

@@ -1,5 +1,6 @@
 import { paths } from '#lib/paths'
 import type { SavedResource } from '#lib/resources/library/rules-fields'
+import type { LibraryItem } from '#lib/resources/library/view-library'
 import { cutAtWord } from '#lib/unicode'
 
 /** The target of a link within the site. For a topic, `slug` is the event's slug and `topic` is the topic's slug. */
@@ -66,6 +67,11 @@ export type LibraryLink = {
   type: string
   author: string | null
 }
+
+/** Where an item came up: a topic, or an event's notes if `topic` is null. `slug` and `day` are the event's. */
+export type MentionPlace = Pick<LinkTarget, 'title' | 'slug' | 'topic'> & { day: string }
+
+export type TopicWithItems = MentionPlace & { items: LibraryItem[] }
 
 export type ResourcePage = SavedResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
 

@@ -192,6 +192,7 @@ export const article: SeedEntry = {
     'One engineer learns by building remote calls, a key-value store, Raft, and a file store. Here’s what each one taught him.',
   author: null,
   day: '2024-07-17',
+  startHere: true,
   sources: [
     { label: 'an engineer’s blog article, “Discovering Distributed Systems” (2024)', url: null },
     { label: 'In Search of an Understandable Consensus Algorithm', url: 'https://raft.github.io/raft.pdf' },

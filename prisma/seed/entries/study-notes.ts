@@ -159,6 +159,7 @@ export const studyNotes: SeedEntry = {
   description: 'Moving from one machine to many: what changes, what people usually do about it, and what’s still open.',
   author: null,
   day: '2023-04-20',
+  startHere: true,
   sources: [
     { label: 'the study notes of a member', url: null },
     {

@@ -110,6 +110,7 @@ export const learning: SeedResource[] = [
     author: null,
     year: null,
     line: 'Short enough to send to a friend before their first meetup.',
+    startHere: true,
   },
   {
     key: 'distributed-systems-in-one-lesson',

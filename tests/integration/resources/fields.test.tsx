@@ -33,6 +33,7 @@ const examples: { [Field in Name]-?: { value: NonNullable<ResourceInput[Field]>;
   year: { value: 1987, search: '1987' },
   line: { value: 'Majorities overlap.', search: 'overlap' },
   tags: { value: ['voting', 'replicas'], search: 'tag:replicas' },
+  startHere: { value: true, search: null },
 }
 
 const names = Object.keys(resourceBody.shape) as Name[]

@@ -6,12 +6,7 @@ import { addResource, editResource, mergeResource, removeResource } from '#lib/r
 import { resourceBody } from '#lib/resources/library/schema'
 import type { LibraryFilters } from '#lib/resources/library/view-library'
 import { findLinkTargets } from '#lib/resources/mentions/store'
-import {
-  getLibrary,
-  getLibraryFilterOptions,
-  getPossibleDuplicates,
-  getResourceByUrl,
-} from '#lib/resources/queries-library'
+import { getLibrary, getMostUsedTags, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
 import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-bulk-add'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
@@ -48,12 +43,24 @@ describe('the list', () => {
       ],
     })
     expect(await titles({ year: 2026 })).toEqual(['Our page'])
-    expect(await getLibraryFilterOptions(visitor)).toEqual({
-      tags: [
-        { key: 'peer', name: 'peer', uses: 1 },
-        { key: 'peer-to-peer', name: 'Peer to peer', uses: 4 },
-      ],
-      years: [2026, 2015, 2014],
+  })
+
+  it('offers the seven most used tags, the most used first', async () => {
+    await add('One', { tags: 'a, b, c, d, e, f, g, Peer to peer' })
+    await add('Two', { tags: 'peer-to-peer' })
+    const tags = await getMostUsedTags(visitor)
+    expect(tags.map(({ name, uses }) => `${name} ${uses}`).join()).toBe('Peer to peer 2,a 1,b 1,c 1,d 1,e 1,f 1')
+  })
+
+  it('finds entries without a tag, but not a draft whose tags are not public yet', async () => {
+    await add('Tagged', { tags: 'raft' })
+    await add('Bare')
+    await aPage('Bare page')
+    const { id } = await aPage('Tagged draft')
+    await db().entry.update({ where: { id }, data: { status: 'draft', tags: ['raft'] } })
+    expect(await getLibrary(olga, { untagged: true, sort: 'title' })).toMatchObject({
+      items: [{ title: 'Bare' }, { title: 'Bare page' }],
+      found: 2,
     })
   })
 

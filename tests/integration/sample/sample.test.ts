@@ -12,6 +12,7 @@ import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { getFeed } from '#lib/notes/feeds/queries'
 import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
 import { signInLocally } from '#lib/people/commands'
+import { listStartHere } from '#lib/resources/library/start-here'
 import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { hasNoCommunity } from '#lib/sample/queries'
@@ -58,6 +59,7 @@ async function expectReplay(boardId: string, board: Board): Promise<void> {
 it('loads the community with its events, notes, people and library', async () => {
   expect(await hasNoCommunity()).toBe(true)
   await seedSample()
+  expect(await listStartHere(db())).toHaveLength(3)
   expect(await hasNoCommunity()).toBe(false)
   expect((await getSite(visitor)).name).toBe('Distributed Systems Coffee Chat')
   expect((await getSiteTexts(visitor)).format.tree.children.length).toBeGreaterThan(2)

@@ -49,7 +49,16 @@ describe('the address of a list', () => {
   const read = (address: string) => parseLibraryQuery(Object.fromEntries(new URLSearchParams(address.split('?')[1])))
 
   it('says all that was asked for', () => {
-    const wish = { tag: 'c#', year: 2014, discussed: true, sort: 'title', q: 'a & b', page: 3 }
+    const wish = {
+      tag: 'c#',
+      year: 2014,
+      discussed: true,
+      untagged: true,
+      start: true,
+      sort: 'title',
+      q: 'a & b',
+      page: 3,
+    }
     expect(read(paths.resources('problem', wish))).toEqual({ kind: 'problem', ...wish })
   })
 

@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { LibraryFilter } from '#components/resources/library-filter.tsx'
+import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ItemKindIcon } from '#components/search/item-kind-icon.tsx'
 import { paths } from '#lib/paths'
-import { type LibraryFilters, libraryKindOrder } from '#lib/resources/library/view-library'
+import { type LibraryFilters, type LibraryItem, libraryKindOrder } from '#lib/resources/library/view-library'
 
 const plain = (html: string) =>
   html
@@ -29,18 +29,27 @@ it('has a different icon for each kind', () => {
   expect(new Set(icons).size).toBe(libraryKindOrder.length)
 })
 
-it('has one line of facts for an entry', () => {
-  const item = {
+describe('a row', () => {
+  const paper: LibraryItem = {
     ...{ id: '0', slug: 'raft', title: 'Raft', url: 'https://www.example.org/raft', author: 'Ongaro', year: 2014 },
-    ...{ line: 'Consensus.', tags: ['raft'], revision: 0, mentionCount: 2, meetingCount: 2 },
-    ...{ lastMentionDay: '2026-05-14', kind: 'paper' as const, page: null, otherNames: [] },
+    ...{ line: 'Consensus.', tags: ['raft'], revision: 0, mentionCount: 2, meetingCount: 2, startHere: false },
+    ...{ lastMentionDay: '2026-05-14', kind: 'paper', page: null, otherNames: [] },
   }
-  const lines = renderToStaticMarkup(<LibraryItemList items={[item]} />).split(/<\/(?:p|h3)>/)
-  expect(lines.map(plain).filter(Boolean)).toEqual([
-    'Raft',
-    'Paper · Ongaro · 2014 · Mentioned twice · example.org',
-    'Consensus.',
-  ])
+  const htmlOf = (item: LibraryItem) => renderToStaticMarkup(<LibraryItemList items={[item]} />)
+  const linesOf = (item: LibraryItem) =>
+    htmlOf(item)
+      .split(/<\/(?:p|h3)>/)
+      .map(plain)
+      .filter(Boolean)
+
+  it('has title, type, author and one sentence, and one link', () => {
+    expect(linesOf(paper)).toEqual(['Raft', 'Paper · Ongaro', 'Consensus.'])
+    expect(linksOf(htmlOf(paper))).toEqual({ Raft: '/resources/item/raft' })
+  })
+
+  it('has the website if there is no author', () => {
+    expect(linesOf({ ...paper, author: null, line: '' })).toEqual(['Raft', 'Paper · example.org'])
+  })
 })
 
 it('counts the uses of a tag', () => {
@@ -50,50 +59,34 @@ it('counts the uses of a tag', () => {
 })
 
 describe('the filters', () => {
-  const filters = (listQuery: LibraryFilters) =>
-    linksOf(
-      renderToStaticMarkup(
-        <LibraryFilter
-          {...{ listQuery, search: null, defaultSort: 'recent' }}
-          library={{ items: [], found: 0, kinds: [], page: 1, pages: 1 }}
-          choices={{ tags: [{ key: 'raft', name: 'Raft', uses: 4 }], years: [2014] }}
-          href={({ kind, ...rest }) => paths.resources(kind, rest)}
-        />,
-      ),
-    )
+  const href = ({ kind, ...rest }: LibraryFilters) => paths.resources(kind, rest)
 
-  it('are links that keep the other filters, and start at the first page', () => {
-    expect(filters({ page: 3 })).toMatchObject({ 'Raft 4': '/resources?tag=raft', Title: '/resources?sort=title' })
-    expect(filters({ kind: 'paper' })).toMatchObject({ Raft: '/resources?kind=paper&tag=raft' })
-  })
-
-  it('can be removed one by one, also those that are not on offer', () => {
-    expect(filters({ kind: 'paper', tag: 'rare', year: 1978, q: 'clocks' })).toMatchObject({
-      'Remove filter: Papers': '/resources?tag=rare&year=1978&q=clocks',
-      'Remove filter: rare': '/resources?kind=paper&year=1978&q=clocks',
-      'Remove filter: 1978': '/resources?kind=paper&tag=rare&q=clocks',
-      'Remove filter: “clocks”': '/resources?kind=paper&tag=rare&year=1978',
+  it('are menus that keep the other filters, and start at the first page', () => {
+    const listQuery = { kind: 'video', tag: 'raft', page: 3 } as const
+    expect(typeMenuOf(listQuery, [{ kind: 'paper', count: 2 }], href)).toMatchObject({
+      value: 'video',
+      options: [
+        { label: 'All types', href: '/resources?tag=raft' },
+        { label: 'Papers', href: '/resources?kind=paper&tag=raft' },
+        { label: 'Videos', href: '/resources?kind=video&tag=raft' },
+      ],
+    })
+    expect(sortMenuOf(listQuery, 'added', href)).toMatchObject({
+      value: 'added',
+      options: expect.arrayContaining([
+        { value: 'title', label: 'Title', href: '/resources?kind=video&tag=raft&sort=title' },
+      ]),
     })
   })
-})
 
-it('shows the main kinds and the chosen one, and folds the others', () => {
-  const kinds = (['page', 'book', 'course', 'paper', 'video', 'site', 'tool'] as const).map((kind, at) => ({
-    kind,
-    count: at + 1,
-  }))
-  const html = renderToStaticMarkup(
-    <LibraryFilter
-      {...{ listQuery: { kind: 'video' }, search: null, defaultSort: 'recent' }}
-      library={{ items: [], found: 0, kinds, page: 1, pages: 1 }}
-      choices={{ tags: [], years: [] }}
-      href={({ kind }) => paths.resources(kind)}
-    />,
-  )
-  const countsIn = (label: string) =>
-    Object.keys(linksOf(new RegExp(`aria-label="${label}".*?</nav>`).exec(html)?.[0] ?? '')).map((text) =>
-      Number(text.replace(/\D/g, '')),
-    )
-  expect(countsIn('Types')).toEqual([28, 1, 2, 4, 5, 7])
-  expect(countsIn('Other types')).toEqual([3, 6])
+  it('say what an address filters, and can be removed one by one', () => {
+    const listQuery = { tag: 'raft', year: 1978, discussed: true, q: 'clocks', page: 2 }
+    const html = renderToStaticMarkup(<ActiveLibraryFilters listQuery={listQuery} tagName="Raft" href={href} />)
+    expect(linksOf(html)).toEqual({
+      'Remove filter: Raft': '/resources?year=1978&discussed=on&q=clocks',
+      'Remove filter: Published in 1978': '/resources?tag=raft&discussed=on&q=clocks',
+      'Remove filter: Discussed at our events': '/resources?tag=raft&year=1978&q=clocks',
+      'Remove filter: “clocks”': '/resources?tag=raft&year=1978&discussed=on',
+    })
+  })
 })

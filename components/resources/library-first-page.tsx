@@ -1,0 +1,88 @@
+import type { ReactNode } from 'react'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { formatMonth } from '#lib/date-format'
+import { paths } from '#lib/paths'
+import { itemPath, type LibraryItem, type LibraryTag } from '#lib/resources/library/view-library'
+import { linkTargetPathOf, type TopicWithItems } from '#lib/resources/mentions/view'
+import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
+import { formatNumber } from '#lib/wording'
+import { itemFactsOf, LibraryItemList } from './library-item-list.tsx'
+
+export function StartHere({ items }: { items: readonly LibraryItem[] }): ReactNode {
+  if (items.length === 0) return null
+  return (
+    <section aria-labelledby="start-here" className="library-start">
+      <h2 id="start-here">{t('Start here')}</h2>
+      <ul>
+        {items.map((item) => (
+          <li key={item.id}>
+            <h3 dir={directionOf(item.title)}>
+              <TextLink href={itemPath(item)}>{item.title}</TextLink>
+            </h3>
+            <p className="fact">{itemFactsOf(item)}</p>
+            {item.line ? <p dir={directionOf(item.line)}>{item.line}</p> : null}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+type TopicsProps = { topics: readonly TopicWithItems[]; more: readonly LibraryItem[] }
+
+/** Entries under the topic in which they last came up, and then `more`, which have no topic. */
+export function TopicsWithItems({ topics, more }: TopicsProps): ReactNode {
+  return (
+    <>
+      {topics.map(({ items, title, day, ...place }) => {
+        const href = linkTargetPathOf({ kind: 'topic', ...place })
+        return (
+          <div key={href} className="library-topic">
+            <div className="library-topic-name">
+              <h3>
+                <TextLink href={href}>
+                  <bdi dir={directionOf(title)}>{title}</bdi>
+                </TextLink>
+              </h3>
+              <time dateTime={day}>{formatMonth(new Date(day), 'UTC')}</time>
+            </div>
+            <LibraryItemList items={items} as="h4" />
+          </div>
+        )
+      })}
+      {more.length > 0 ? (
+        <div className="library-topic">
+          <div className="library-topic-name library-topic-none">
+            <h3>{t('Also in the library')}</h3>
+          </div>
+          <LibraryItemList items={more} as="h4" />
+        </div>
+      ) : null}
+    </>
+  )
+}
+
+/** Links to the pages of tags: a column on wide screens, and one row on others. */
+export function LibraryTags({ tags }: { tags: readonly LibraryTag[] }): ReactNode {
+  if (tags.length === 0) return null
+  return (
+    <nav aria-labelledby="library-tags" className="library-tags">
+      <h2 id="library-tags">{t('Tags')}</h2>
+      <ul>
+        {tags.map(({ key, name, uses }) => (
+          <li key={key}>
+            <TextLink href={paths.tag(name)}>
+              <bdi>{name}</bdi> <span className="fact">{formatNumber(uses)}</span>
+            </TextLink>
+          </li>
+        ))}
+        <li>
+          <TextLink href={paths.tags()} className="library-all-tags">
+            {t('All tags, and the adoption curve')}
+          </TextLink>
+        </li>
+      </ul>
+    </nav>
+  )
+}

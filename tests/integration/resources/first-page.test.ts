@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { env } from '#lib/env'
+import { paths } from '#lib/paths'
+import { getLibraryFirstPage } from '#lib/resources/first-page'
+import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
+import { aPage, aPaper, notesOn } from '#tests/support/mentions'
+
+const urlOf = (name: string) => `https://example.org/${name}`
+const papers = (...names: string[]) => Array.fromAsync(names, (name) => aPaper(name, urlOf(name)))
+const titlesOf = (items: readonly { title: string }[]) => items.map(({ title }) => title).join(' ')
+
+async function topics(): Promise<string[]> {
+  const { topics } = await getLibraryFirstPage(visitor)
+  return topics.map(({ day, title, items }) => `${day} ${title}: ${titlesOf(items)}`)
+}
+
+it('has each entry once, under the topic in which it last came up', async () => {
+  await papers('A', 'B', 'C', 'D')
+  await aPage('Ours')
+  await notesOn('2026-03-01', `## Clocks\n\n${urlOf('A')} ${urlOf('B')}`)
+  await notesOn(
+    '2026-04-01',
+    `## Logs\n\n${urlOf('D')} ${urlOf('C')} [[Ours]] ${urlOf('B')}\n\n## Queues\n\n${urlOf('C')} ${urlOf('unknown')}`,
+  )
+
+  expect(await topics()).toEqual(['2026-04-01 Logs: D Ours B', '2026-04-01 Queues: C', '2026-03-01 Clocks: A'])
+  expect((await getLibraryFirstPage(visitor)).topics[0]).toMatchObject({ slug: '2026-04-01', topic: 'logs' })
+})
+
+it('has an entry under its event if the notes have no topics', async () => {
+  await papers('A')
+  await notesOn('2026-03-01', `We read ${urlOf('A')} together.`)
+  expect((await getLibraryFirstPage(visitor)).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
+})
+
+it('shows no topic of draft notes or of a draft event, and no draft page', async () => {
+  await papers('A')
+  const page = await aPage('Ours', urlOf('A'))
+  await notesOn('2025-03-01', `## Clocks\n\n${urlOf('A')} [[Ours]]`)
+  const withdrawn = await notesOn('2026-04-01', `## Private notes\n\n${urlOf('A')}`)
+  const hidden = await notesOn('2026-05-01', `## Private event\n\n${urlOf('A')}`)
+  expect(await topics()).toEqual(['2026-05-01 Private event: A', '2025-03-01 Clocks: Ours'])
+
+  await db().notes.update({ where: { eventId: withdrawn.id }, data: { status: 'draft' } })
+  await db().event.update({ where: { id: hidden.id }, data: { status: 'draft' } })
+  await db().entry.update({ where: { id: page.id }, data: { status: 'draft' } })
+  expect(await topics()).toEqual(['2025-03-01 Clocks: A'])
+  expect((await getLibraryFirstPage(visitor)).more).toEqual([])
+})
+
+it('has no topics until notes link to the library, and then always twelve entries', async () => {
+  const names = [...'ABCDEFGHIJKLMN']
+  await papers(...names)
+  await aPage('Ours', urlOf('N'))
+  expect(await getLibraryFirstPage(visitor)).toEqual({ startHere: [], topics: [], more: [] })
+
+  await notesOn('2026-03-01', `## Clocks\n\n${urlOf('C')}`)
+  expect(titlesOf((await getLibraryFirstPage(visitor)).more)).toBe('N Ours A B D E F G H I J')
+
+  await notesOn('2026-04-01', `## Logs\n\n${names.map(urlOf).join(' ')}`)
+  expect(await topics()).toEqual(['2026-04-01 Logs: A B C D E F G H I J K L'])
+  expect((await getLibraryFirstPage(visitor)).more).toEqual([])
+})
+
+it('finds the entry of a pasted link, also to its own page, but no draft', async () => {
+  const [paper, page] = [await aPaper('A', urlOf('A')), await aPage('Ours')]
+  const find = (url: string) => getLibraryItemIdByUrl(visitor, url)
+  expect(await find('http://www.example.org/A/?utm_source=mail#part-2')).toBe(paper.id)
+  expect(await find(env().siteUrl + paths.resource(paper.slug))).toBe(paper.id)
+  expect(await find(env().siteUrl + paths.entry(page.slug))).toBe(page.id)
+  expect(await find(`https://example.org${paths.entry(page.slug)}`)).toBeNull()
+
+  await db().entry.update({ where: { id: page.id }, data: { status: 'draft' } })
+  expect(await find(env().siteUrl + paths.entry(page.slug))).toBeNull()
+})
