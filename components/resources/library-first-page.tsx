@@ -17,11 +17,15 @@ export function StartHere({ items }: { items: readonly LibraryItem[] }): ReactNo
       <ul>
         {items.map((item) => (
           <li key={item.id}>
-            <h3 dir={directionOf(item.title)}>
+            <h3 dir={directionOf(item.title)} className="line-clamp-3">
               <TextLink href={itemPath(item)}>{item.title}</TextLink>
             </h3>
             <p className="fact">{itemFactsOf(item)}</p>
-            {item.line ? <p dir={directionOf(item.line)}>{item.line}</p> : null}
+            {item.line ? (
+              <p dir={directionOf(item.line)} className="line-clamp-4">
+                {item.line}
+              </p>
+            ) : null}
           </li>
         ))}
       </ul>

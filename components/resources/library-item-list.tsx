@@ -25,7 +25,11 @@ export function LibraryItemList({ items, as: Title = 'h3' }: Props): ReactNode {
               {itemFactsOf(item)} {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
             </p>
           </div>
-          {item.line ? <p dir={directionOf(item.line)}>{item.line}</p> : null}
+          {item.line ? (
+            <p dir={directionOf(item.line)} className="w-fit">
+              {item.line}
+            </p>
+          ) : null}
         </li>
       ))}
     </ul>

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -33,23 +33,15 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
               {item.author}
             </span>
           ),
-          item.tags.length > 0 ? <TagNames key="tags" tags={item.tags} /> : null,
+          item.tags.length > 0 ? (
+            <bdi key="tags" className="wrap-anywhere">
+              {item.tags.join(', ')}
+            </bdi>
+          ) : null,
         ],
       }))}
     />
   )
-}
-
-/** Each tag links to the list of the entries that have it. */
-function TagNames({ tags }: { tags: readonly string[] }): ReactNode {
-  return tags.map((tag, at) => (
-    <Fragment key={tag}>
-      {at > 0 ? ', ' : null}
-      <TextLink className="title-link" href={paths.organizeLibrary({ tag })}>
-        <bdi>{tag}</bdi>
-      </TextLink>
-    </Fragment>
-  ))
 }
 
 /** Links that are dead, or that we couldn't check, with the reason. */

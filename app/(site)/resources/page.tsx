@@ -43,11 +43,12 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 
   const actor = await currentActor()
   const data = await loadLibraryPage(actor, asked)
-  const { listQuery, library, search, firstPage, tags } = data
+  const { listQuery, library, search, firstPage } = data
   const addPath = mayEditLibrary(actor) ? paths.organizeResource('new') : paths.suggest()
   const isFiltered = hasLibraryFilters(listQuery)
   if (library.found === 0 && !isFiltered) return <EmptyLibrary addPath={addPath} />
 
+  const newUrl = search?.link?.isKnown === false ? search.link.url : null
   return (
     <Page className="max-sm:pt-5">
       <header className="library-head">
@@ -65,22 +66,48 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
         </ButtonLink>
       </header>
       <StartHere items={firstPage?.startHere ?? []} />
-      <div className={cx('library-columns', firstPage && 'library-columns-first')}>
-        <LibraryTags tags={tags} />
-        <section aria-labelledby="library-list" className="min-w-0">
-          <div className="library-bar">
-            <h2 id="library-list">{headingOf(data)}</h2>
-            <LibraryMenus
-              current={href({ ...listQuery, page: undefined })}
-              menus={[typeMenuOf(listQuery, library.kinds, listHref), sortMenuOf(listQuery, 'recent', listHref)]}
-            />
-          </div>
-          <ActiveLibraryFilters listQuery={listQuery} tagName={data.tagName} href={href} />
-          <SearchNotice search={search} />
-          <Entries {...data} />
-        </section>
-      </div>
+      {newUrl ? <OfferToAdd url={newUrl} /> : null}
+      {newUrl && library.found === 0 ? null : <ListAndTags {...data} />}
     </Page>
+  )
+}
+
+function OfferToAdd({ url }: { url: string }): ReactNode {
+  return (
+    <div className="library-offer">
+      <div className="min-w-0">
+        <p className="font-semibold">{t('That link isn’t in the library yet.')}</p>
+        <p dir="ltr" className="fact truncate text-muted">
+          {url}
+        </p>
+      </div>
+      <ButtonLink href={paths.suggest(url)}>{t('Add this link')}</ButtonLink>
+    </div>
+  )
+}
+
+function ListAndTags(data: LibraryPageData): ReactNode {
+  const { listQuery, library, search, firstPage, tags, tagName } = data
+  return (
+    <div className={cx('library-columns', firstPage && 'library-columns-first')}>
+      <LibraryTags tags={tags} />
+      <section aria-labelledby="library-list" className="min-w-0">
+        <div className="library-bar">
+          <h2 id="library-list">{headingOf(data)}</h2>
+          <LibraryMenus
+            current={href({ ...listQuery, page: undefined })}
+            menus={[typeMenuOf(listQuery, library.kinds, listHref), sortMenuOf(listQuery, 'recent', listHref)]}
+          />
+        </div>
+        <ActiveLibraryFilters listQuery={listQuery} tagName={tagName} href={href} />
+        {search?.similar ? (
+          <Notice title={t('No exact match.')} className="mb-4">
+            {t('These come closest.')}
+          </Notice>
+        ) : null}
+        <Entries {...data} />
+      </section>
+    </div>
   )
 }
 
@@ -89,29 +116,7 @@ function headingOf({ firstPage, library }: LibraryPageData): string {
   return t('{count, plural, one {# entry} other {# entries}}', { count: library.found })
 }
 
-function SearchNotice({ search }: Pick<LibraryPageData, 'search'>): ReactNode {
-  if (search?.similar)
-    return (
-      <Notice title={t('No exact match.')} className="mb-4">
-        {t('These come closest.')}
-      </Notice>
-    )
-  if (!search?.link || search.link.isKnown) return null
-
-  return (
-    <div className="library-offer">
-      <div className="min-w-0">
-        <p className="font-semibold">{t('That link isn’t in the library yet.')}</p>
-        <p dir="ltr" className="fact truncate text-muted">
-          {search.link.url}
-        </p>
-      </div>
-      <ButtonLink href={paths.suggest(search.link.url)}>{t('Add this link')}</ButtonLink>
-    </div>
-  )
-}
-
-function Entries({ listQuery, library, search, firstPage }: LibraryPageData): ReactNode {
+function Entries({ listQuery, library, firstPage }: LibraryPageData): ReactNode {
   if (firstPage?.topics.length)
     return (
       <>
@@ -130,7 +135,6 @@ function Entries({ listQuery, library, search, firstPage }: LibraryPageData): Re
         <Pager page={library.page} pages={library.pages} href={(page) => listHref({ ...listQuery, page })} />
       </>
     )
-  if (search?.link?.isKnown === false) return null
 
   const showEverything = (
     <ButtonLink href={listHref({})} variant="secondary">

@@ -113,7 +113,7 @@ function Filters({ listQuery: asked, kinds, search, tagName }: FiltersProps): Re
         all={unsearched}
       />
       <div className="mb-4 flex flex-wrap items-center gap-2">
-        <nav aria-label={t('Show')}>
+        <nav aria-label={t('Show')} className="max-sm:w-full">
           <Chips>
             <Chip href={href(unmarked)} current={!untagged && !start}>
               {t('All')}

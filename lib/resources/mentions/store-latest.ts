@@ -9,16 +9,20 @@ const scanLimit = 200
  * event comes first, in the order of its notes.
  */
 export async function listLatestMentions(tx: Tx, limit: number): Promise<(MentionPlace & { itemId: string })[]> {
+  // `LATERAL … LIMIT 1` looks each row up by its id. With a plain join, the planner would read all events and topics.
   return tx.$queryRaw`
+    WITH latest AS (
+      SELECT coalesce("resourceId", "entryId") AS "itemId", "eventId", "topicId", "day", "position" FROM "Mention"
+       WHERE "eventId" IS NOT NULL AND coalesce("resourceId", "entryId") IS NOT NULL
+       ORDER BY "day" DESC, "eventId", "position" LIMIT ${scanLimit}
+    ), last_of_each AS (
+      SELECT DISTINCT ON ("itemId") *
+        FROM latest, LATERAL (SELECT "slug", "title", "startsAt" FROM "Event" WHERE "id" = latest."eventId" LIMIT 1) e
+       -- Of one event's links, one in a topic says more than one outside.
+       ORDER BY "itemId", "day" DESC, "startsAt" DESC, "topicId" IS NULL, "position" DESC
+    )
     SELECT m."itemId", m."day", m."slug", nullif(t."slug", '') AS "topic", coalesce(t."title", m."title") AS "title"
-      FROM (
-        SELECT DISTINCT ON (latest."itemId") latest.*, e."slug", e."title", e."startsAt"
-          FROM (SELECT coalesce("resourceId", "entryId") AS "itemId", "eventId", "topicId", "day", "position" FROM "Mention"
-                 WHERE "eventId" IS NOT NULL AND coalesce("resourceId", "entryId") IS NOT NULL
-                 ORDER BY "day" DESC, "eventId", "position" LIMIT ${scanLimit}) latest
-          JOIN "Event" e ON e."id" = latest."eventId"
-         -- A list of links at the end of the notes says less than the topic that had the link.
-         ORDER BY latest."itemId", latest."day" DESC, e."startsAt" DESC, latest."topicId" IS NULL, latest."position" DESC
-      ) m LEFT JOIN "NotesTopic" t ON t."id" = m."topicId"
-     ORDER BY m."day" DESC, m."startsAt" DESC, m."eventId", m."position" LIMIT ${limit}`
+      FROM (SELECT * FROM last_of_each ORDER BY "day" DESC, "startsAt" DESC, "eventId", "position" LIMIT ${limit}) m
+      LEFT JOIN LATERAL (SELECT "slug", "title" FROM "NotesTopic" WHERE "id" = m."topicId" LIMIT 1) t ON true
+     ORDER BY m."day" DESC, m."startsAt" DESC, m."eventId", m."position"`
 }
