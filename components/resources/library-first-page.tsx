@@ -17,15 +17,17 @@ export function StartHere({ items }: { items: readonly LibraryItem[] }): ReactNo
       <ul>
         {items.map((item) => (
           <li key={item.id}>
-            <h3 dir={directionOf(item.title)} className="line-clamp-3">
-              <TextLink href={itemPath(item)}>{item.title}</TextLink>
-            </h3>
-            <p className="fact">{itemFactsOf(item)}</p>
-            {item.line ? (
-              <p dir={directionOf(item.line)} className="line-clamp-4">
-                {item.line}
-              </p>
-            ) : null}
+            <TextLink href={itemPath(item)}>
+              <h3 dir={directionOf(item.title)} className="line-clamp-3">
+                {item.title}
+              </h3>
+              <p className="fact">{itemFactsOf(item)}</p>
+              {item.line ? (
+                <p dir={directionOf(item.line)} className="line-clamp-4">
+                  {item.line}
+                </p>
+              ) : null}
+            </TextLink>
           </li>
         ))}
       </ul>
