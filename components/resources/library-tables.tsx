@@ -13,7 +13,7 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
   return (
     <Table
       caption={t('Resources and pages')}
-      columns={[{ label: t('Title') }, { label: t('Type') }, { label: t('Author') }, { label: t('Year') }]}
+      columns={[{ label: t('Title') }, { label: t('Type') }, { label: t('Author') }, { label: t('Tags') }]}
       rows={items.map((item) => ({
         key: item.id,
         cells: [
@@ -24,7 +24,8 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
             >
               {item.title}
             </TextLink>{' '}
-            {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
+            {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}{' '}
+            {item.startHere ? <Badge tone="yes">{t('Start here')}</Badge> : null}
           </span>,
           itemKindName(item),
           item.author && (
@@ -32,7 +33,11 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
               {item.author}
             </span>
           ),
-          item.year,
+          item.tags.length > 0 ? (
+            <bdi key="tags" className="wrap-anywhere">
+              {item.tags.join(', ')}
+            </bdi>
+          ) : null,
         ],
       }))}
     />

@@ -12,6 +12,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
+import { StartHereField } from './library-start-here-field.tsx'
 import { TagField } from './tag-field.tsx'
 
 const scope = 'resource'
@@ -80,6 +81,7 @@ export function ResourceForm({ who, action, values, existingTags, button }: Prop
         hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
         rows={2}
       />
+      <StartHereField {...field('startHere')} />
       <div>
         <SubmitButton>{button}</SubmitButton>
       </div>

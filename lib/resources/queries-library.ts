@@ -1,28 +1,30 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
+import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { readExcludedUrlMatcher } from '#lib/resources/library/queries-excluded-urls'
+import type { SavedResource } from '#lib/resources/library/rules-fields'
 import { listPossibleDuplicates, listUrlsUnknownToLibrary } from '#lib/resources/library/store'
 import * as store from '#lib/resources/library/store-library'
-import { type ManagedResource, resourceKindOrder } from '#lib/resources/library/view'
+import { resourceKindOrder } from '#lib/resources/library/view'
 import {
   type Library,
-  type LibraryChoices,
   type LibraryFilters,
   type LibraryItem,
   type LibraryKind,
+  type LibraryTag,
   libraryKindOrder,
 } from '#lib/resources/library/view-library'
-import { findResourceByUrl } from '#lib/resources/mentions/store'
+import { findLinkedItemIds, findResourceByUrl } from '#lib/resources/mentions/store'
 import { readCurrentTagKey } from '#lib/resources/tags/store'
 import { listCommonTags } from '#lib/resources/tags/tags'
 import { ok, type Result } from '#lib/result'
 import { noSuchResource } from './commands-resources.ts'
 
 const perPage = 24
-const tagsOffered = 24
+const tagsOffered = 7
 const duplicatesShown = 5
 
 /** Reads one page of resources and library pages; only organizers get drafts. `ids` limits it to search matches. */
@@ -31,33 +33,45 @@ export async function getLibrary(
   filters: LibraryFilters = {},
   ids?: ReadonlySet<string>,
 ): Promise<Library> {
-  const { kind, tag, year, discussed, sort = 'recent' } = filters
+  const { kind, tag, year, discussed, untagged, start, sort = 'recent' } = filters
   const key = tag && (await readCurrentTagKey(db(), tag))
-  const which = { tag: key, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
+  const which = { tag: key, year, discussed, untagged, start, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
+
   const read = (page: number) =>
     store.listLibraryItems(db(), { ...which, kinds: kind && [kind] }, sort, {
       offset: (page - 1) * perPage,
       limit: perPage,
     })
-  const [counts, requestedItems] = await Promise.all([
-    store.countLibraryItemsByKind(db(), which),
-    read(filters.page ?? 1),
-  ])
-  const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
-  const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
-  const pages = Math.max(1, Math.ceil(found / perPage))
+  const [counts, requestedItems] = await Promise.all([countItems(which, kind), read(filters.page ?? 1)])
+
   // A bookmarked or shared link may ask for a page that no longer exists, so fall back to the last page.
-  const page = Math.min(filters.page ?? 1, pages)
-  const items = requestedItems.length === 0 && found > 0 ? await read(page) : requestedItems
-  return { items, found, kinds: kinds.filter(({ count }) => count > 0), page, pages }
+  const page = Math.min(filters.page ?? 1, counts.pages)
+  const items = requestedItems.length === 0 && counts.found > 0 ? await read(page) : requestedItems
+  return { ...counts, items, page }
+}
+
+type LibraryCounts = Pick<Library, 'found' | 'kinds' | 'pages'>
+
+/** The numbers of the whole library, without reading any item. */
+export async function getLibraryCounts(actor: Actor): Promise<LibraryCounts> {
+  return countItems({ drafts: mayEditLibrary(actor) })
+}
+
+async function countItems(which: store.Selection, onlyKind?: LibraryKind): Promise<LibraryCounts> {
+  const counts = await store.countLibraryItemsByKind(db(), which)
+
+  const kinds = libraryKindOrder.map((kind) => ({ kind, count: counts.get(kind) ?? 0 }))
+  const found = sumOf(counts, onlyKind ? [onlyKind] : libraryKindOrder)
+  return { found, kinds: kinds.filter(({ count }) => count > 0), pages: Math.max(1, Math.ceil(found / perPage)) }
 }
 
 const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[]) =>
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
-export async function getLibraryFilterOptions(_actor: Actor): Promise<LibraryChoices> {
-  const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listPublicationYears(db())])
-  return { tags, years }
+/** The tags that the library's page offers, the most used first. */
+export async function getMostUsedTags(_actor: Actor): Promise<LibraryTag[]> {
+  const tags = await listCommonTags(db(), tagsOffered)
+  return tags.toSorted((one, other) => other.uses - one.uses)
 }
 
 type ApiResource = Omit<LibraryItem, 'page'>
@@ -101,12 +115,15 @@ export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ sl
   return findResourceByUrl(db(), url)
 }
 
+/** The resource that has or had this URL, or the entry whose page on this site it is. Null if there is none. */
+export async function getLibraryItemIdByUrl(_actor: Actor, url: string): Promise<string | null> {
+  const own = url.startsWith(`${env().siteUrl}/`) ? [new URL(url).pathname] : []
+  const [found] = await findLinkedItemIds(db(), [url, ...own])
+  return found?.id ?? null
+}
+
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
-export async function getPossibleDuplicates(
-  actor: Actor,
-  id: string,
-  words: string,
-): Promise<Result<ManagedResource[]>> {
+export async function getPossibleDuplicates(actor: Actor, id: string, words: string): Promise<Result<SavedResource[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return isId(id)
     ? ok(await transaction((tx) => listPossibleDuplicates(tx, id, words, duplicatesShown)))

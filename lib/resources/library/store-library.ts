@@ -1,20 +1,24 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { type ResourceFieldName, resourceFieldNames } from './rules-fields.ts'
+import { resourceFieldsSql } from './store.ts'
 import { resourceKindOf } from './view.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 import { isEntryKind } from './view-library-page.ts'
 
 /** The filters for reading resources and library pages. `ids` limits the result to the matches of a search. */
-export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
+export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed' | 'untagged' | 'start'> & {
   ids?: readonly string[] | undefined
   drafts?: boolean
 }
 
-/** The SQL condition for the filters `tag`, `discussed` and `ids`. It works on both "Resource" and "Entry". */
-function libraryFilterSql({ tag, discussed, ids }: Selection): Prisma.Sql {
+/** The SQL condition for the filters that work on both "Resource" and "Entry". */
+function libraryFilterSql({ tag, discussed, untagged, start, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
     ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
     ${discussed ? Prisma.sql`AND "meetingCount" > 0` : Prisma.empty}
+    ${untagged ? Prisma.sql`AND "tags" = '{}'` : Prisma.empty}
+    ${start ? Prisma.sql`AND "startHere"` : Prisma.empty}
     ${ids ? Prisma.sql`AND "id" = ANY(${ids}::uuid[])` : Prisma.empty}`
 }
 
@@ -33,8 +37,22 @@ const orders: Record<LibrarySort, Prisma.Sql> = {
   added: Prisma.sql`"createdAt" DESC, "sortTitle", "id"`,
 }
 
-const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "mentionCount", "meetingCount", "lastMentionDay",
-  "createdAt", lower("title") AS "sortTitle"`
+const common = Prisma.sql`"id", "slug", "revision", "mentionCount", "meetingCount", "lastMentionDay"`
+const sortKeys = Prisma.sql`"createdAt", lower("title") AS "sortTitle"`
+
+/** What a library page has in the place of each field of a resource. */
+const pageFields: Record<ResourceFieldName, string> = {
+  title: '"title"',
+  otherNames: `'{}'`,
+  url: 'NULL',
+  kind: '"kind"',
+  author: '"author"',
+  year: 'left("day", 4)::int',
+  line: '"description"',
+  tags: '"tags"',
+  startHere: '"startHere"',
+}
+const pageFieldsSql = Prisma.raw(resourceFieldNames.map((name) => pageFields[name]).join(', '))
 
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
@@ -51,14 +69,13 @@ export async function listLibraryItems(
   const { kinds } = which
   const first = Prisma.sql`ORDER BY ${orders[sort]} LIMIT ${offset + limit}`
   const rows = await tx.$queryRaw<Row[]>`
-    SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags", "revision", "mentionCount", "meetingCount",
-           "lastMentionDay", "otherNames", "words", "draft"
+    SELECT ${common}, ${resourceFieldsSql}, "words", "draft"
     FROM (
-      (SELECT ${common}, "kind", "url", "year", "line", "otherNames", NULL::int AS "words", false AS "draft",
+      (SELECT ${common}, ${sortKeys}, ${resourceFieldsSql}, NULL::int AS "words", false AS "draft",
               coalesce("lastMentionDay", '') AS "latest"
        FROM ${resources(which)} ${kinds ? Prisma.sql`AND "kind" = ANY(${kinds}::text[])` : Prisma.empty} ${first})
       UNION ALL
-      (SELECT ${common}, "kind", NULL, left("day", 4)::int, "description", '{}', "words", "status" = 'draft',
+      (SELECT ${common}, ${sortKeys}, ${pageFieldsSql}, "words", "status" = 'draft',
               greatest("lastMentionDay", "day") AS "latest"
        FROM ${pages(which)} AND ${kinds?.includes('page') ?? true} ${first})
     ) items ORDER BY ${orders[sort]} LIMIT ${limit} OFFSET ${offset}`
@@ -74,17 +91,4 @@ export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise
     SELECT "kind", count(*)::int FROM ${resources(which)} GROUP BY "kind"
     UNION ALL SELECT 'page', count(*)::int FROM ${pages(which)}`
   return new Map(rows.map(({ kind, count }) => [kind, count]))
-}
-
-/** The years of publication, latest first. Does one index lookup per year instead of reading all rows. */
-export async function listPublicationYears(tx: Tx): Promise<number[]> {
-  const rows = await tx.$queryRaw<{ year: number }[]>`
-    WITH RECURSIVE years("year") AS (
-      SELECT max("year") FROM "Resource"
-      UNION ALL
-      SELECT (SELECT max("year") FROM "Resource" WHERE "year" < years."year") FROM years WHERE "year" IS NOT NULL)
-    SELECT "year" FROM years WHERE "year" IS NOT NULL
-    UNION SELECT left("day", 4)::int FROM "Entry" WHERE "status" = 'published'
-    ORDER BY 1 DESC`
-  return rows.map(({ year }) => year)
 }

@@ -1,6 +1,7 @@
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import type { SavedResource } from './rules-fields.ts'
 import { type ResourceKind, resourceKindOrder, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-library-page.ts'
 
@@ -29,23 +30,16 @@ export type LibraryFilters = {
   year?: number | undefined
   /** If true, lists only items that an event's notes link to. */
   discussed?: boolean | undefined
+  untagged?: boolean | undefined
+  /** If true, lists only items that are marked for “Start here”. */
+  start?: boolean | undefined
   sort?: LibrarySort | undefined
   q?: string | undefined
   page?: number | undefined
 }
 
 /** `meetingCount` is how many events' notes link to the resource or page; `mentionCount` also counts library pages. */
-export type LibraryItem = {
-  id: string
-  slug: string
-  title: string
-  otherNames: string[]
-  url: string | null
-  author: string | null
-  year: number | null
-  line: string
-  tags: string[]
-  revision: number
+export type LibraryItem = Omit<SavedResource, 'kind'> & {
   mentionCount: number
   meetingCount: number
   lastMentionDay: string | null
@@ -60,7 +54,7 @@ export type Library = {
   pages: number
 }
 
-export type LibraryChoices = { tags: { key: string; name: string; uses: number }[]; years: number[] }
+export type LibraryTag = { key: string; name: string; uses: number }
 
 export function itemPath({ kind, slug }: LibraryItem): string {
   return kind === 'page' ? paths.entry(slug) : paths.resource(slug)
@@ -70,6 +64,6 @@ export function itemKindName(item: LibraryItem): string {
   return item.page ? entryKinds()[item.page.kind] : resourceKinds()[item.kind].one
 }
 
-export function hasLibraryFilters({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
-  return Boolean(kind || tag || year || discussed || q)
+export function hasLibraryFilters({ kind, tag, year, discussed, untagged, start, q }: LibraryFilters): boolean {
+  return Boolean(kind || tag || year || discussed || untagged || start || q)
 }

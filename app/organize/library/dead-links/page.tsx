@@ -8,7 +8,6 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
@@ -67,13 +66,13 @@ export default async function DeadLinksPage({
       />
       {gone ? <DeadLinkTable caption={t('Dead links')} links={gone} /> : null}
       {dead > 0 ? null : (
-        <EmptyState>
+        <p className="text-muted">
           {total === 0
             ? t('We can visit the web address of each resource, and list those that no longer work.')
             : isRunning
               ? t('We found no dead links so far.')
               : t('We found no dead links.')}
-        </EmptyState>
+        </p>
       )}
       {unknown ? (
         <Section title={t('Couldn’t check')}>

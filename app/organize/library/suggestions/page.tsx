@@ -9,7 +9,6 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { FolderButtons, SuggestionFolders } from '#components/resources/suggestion-folders.tsx'
 import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
 import { getLinksOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
@@ -56,9 +55,9 @@ export default async function SuggestionsPage({
       <PageHeader title={t('Suggestions')} />
       <div>
         {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (
-          <EmptyState>
+          <p className="text-muted">
             {t('Nothing to review. Links that members suggest, or share in notes and on boards, show up here.')}
-          </EmptyState>
+          </p>
         ) : null}
         {waiting > 0 ? (
           <Section title={t('From members')} aside={waiting}>
