@@ -103,6 +103,11 @@ export function formatMonthAndDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
 }
 
+/** Formats a date as "Dec 10". */
+export function formatShortMonthAndDay(at: Date, timeZone: string): string {
+  return cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at)
+}
+
 /** Formats a date as "April 2026". */
 export function formatMonth(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)

@@ -75,7 +75,7 @@ export const paths = {
   joinBoard: (code: string) => `/b/${encodePart(code)}`,
   proposeIdea: (slug: string, idea: string) =>
     `/events/${encodePart(slug)}/board?idea=${encodePart(idea)}${proposeFragment}`,
-  allNotes: () => '/notes',
+  allNotes: (page = 1) => `/notes${queryString({ page })}`,
   notes: (slug: string) => `/notes/${encodePart(slug)}`,
   topic: (eventSlug: string, slug: string) => `/notes/${encodePart(eventSlug)}/${encodePart(slug)}`,
   /** The URL that redirects to the target of the wiki link `[[name]]`. */

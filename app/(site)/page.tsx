@@ -6,11 +6,11 @@ import { LaterEvents } from '#components/events/later-events.tsx'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
-import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
+import { PastEventsSection } from '#components/notes/notes-list.tsx'
 import { SetupNeededNotice } from '#components/sample/setup-needed-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -18,12 +18,12 @@ import { timeZoneOfActor } from '#lib/auth/actor'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
-import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/lists/queries'
+import { getUpcomingEventsAfter } from '#lib/events/lists/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
 import { getNextEvent } from '#lib/events/pages/queries'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { currentActor, currentCookies } from '#lib/http/current-request'
-import { getNotesTeasers } from '#lib/notes/highlights/queries'
+import { getLatestMeetings } from '#lib/notes/queries-list'
 import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
@@ -39,12 +39,11 @@ export default async function HomePage(): Promise<ReactNode> {
   const [site, next, recent, subscribed] = await Promise.all([
     currentSite(),
     getNextEvent(actor),
-    getRecentEvents(actor, 4),
+    getLatestMeetings(actor),
     getIsSubscribed(actor),
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
-  const [teasers, gathering, later, waiting, remembered] = await Promise.all([
-    getNotesTeasers(actor, recent),
+  const [gathering, later, waiting, remembered] = await Promise.all([
     next && getTopicsAndGuests(actor, next.id),
     next ? getUpcomingEventsAfter(actor, next, 3) : [],
     next ? getCarryOverTopicTitles(actor, next.id) : [],
@@ -103,7 +102,7 @@ export default async function HomePage(): Promise<ReactNode> {
           most={4}
         />
       ) : null}
-      {/* Phones show one later date and two past events, to keep the page short. */}
+      {/* Phones show one later date, to keep the page short. */}
       {later.length > 0 ? (
         <Section
           title={t('Later dates')}
@@ -113,15 +112,7 @@ export default async function HomePage(): Promise<ReactNode> {
           <LaterEvents events={later} />
         </Section>
       ) : null}
-      {recent.length > 0 ? (
-        <Section
-          title={t('Past events')}
-          className="max-sm:[&_li:nth-child(n+3)]:hidden"
-          aside={<TextLink href={paths.allNotes()}>{t('See all notes')}</TextLink>}
-        >
-          <PastEvents events={recent} teasers={teasers} />
-        </Section>
-      ) : null}
+      <PastEventsSection meetings={recent} />
       <Section
         title={t('How it works')}
         aside={<TextLink href={paths.howItGoes()}>{t('More about the format')}</TextLink>}

@@ -8,8 +8,8 @@ import { seatsLeftLabelOrEmpty } from '#lib/events/seats-and-waitlist/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/unicode'
+import { DraftOrCanceledBadge } from './draft-or-canceled-badge.tsx'
 import { EventCover } from './event-cover.tsx'
-import { DraftOrCanceledBadge } from './past-events.tsx'
 import { placeName } from './place-name.ts'
 
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {

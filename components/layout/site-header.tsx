@@ -3,6 +3,7 @@ import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
@@ -33,7 +34,7 @@ type Props = { name: string; logoUrl: string | null; person: HeaderPerson | null
 export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   return (
     <header className="site-header">
-      <div className="frame flex min-h-15 items-center justify-between gap-4 py-2 sm:min-h-18 sm:gap-8">
+      <div className="frame flex min-h-15 items-center justify-between gap-1 py-2 sm:min-h-18 sm:gap-3 lg:gap-8">
         <SiteLogoAndName name={name} logoUrl={logoUrl} />
         <nav aria-label={t('Site')} className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
           {pages().map(({ label, href }) => (
@@ -42,19 +43,18 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
             </NavLink>
           ))}
           {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
-          <NavLink href={paths.search()} className="min-w-6 justify-center">
-            <Icon of={Search} />
-            <span className="sr-only">{t('Search')}</span>
-          </NavLink>
+          <SearchLink className="min-w-6" />
           <AccountMenuOrSignIn person={person} />
         </nav>
+        <SearchLink className="ms-auto min-w-11 shrink-0 lg:hidden" />
         <details className="menu shrink-0 lg:hidden">
           <summary className="button button-secondary min-h-11 px-4">
-            <Icon of={Menu} />
+            <span className="max-[26rem]:hidden">
+              <Icon of={Menu} />
+            </span>
             {t('Menu')}
           </summary>
           <nav aria-label={t('Site')} className="menu-sheet">
-            <NavLink href={paths.search()}>{t('Search')}</NavLink>
             {pages().map(({ label, href }) => (
               <NavLink key={href} href={href}>
                 {label}
@@ -83,14 +83,23 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   )
 }
 
+function SearchLink({ className }: { className: string }): ReactNode {
+  return (
+    <NavLink href={paths.search()} className={cx('justify-center', className)}>
+      <Icon of={Search} />
+      <span className="sr-only">{t('Search')}</span>
+    </NavLink>
+  )
+}
+
 function SiteLogoAndName({ name, logoUrl }: { name: string; logoUrl: string | null }): ReactNode {
   return (
     <Link
       href={paths.home()}
       prefetch={false}
-      className="relative flex min-h-11 min-w-0 items-center gap-3 text-ink no-underline"
+      className="relative flex min-h-11 min-w-0 items-center gap-2 text-ink no-underline sm:gap-3"
     >
-      <CommunityLogo url={logoUrl} className="h-9" />
+      <CommunityLogo url={logoUrl} className="h-9 max-[26rem]:max-w-[24vw]" />
       <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">
         {name}
       </span>

@@ -1,63 +1,161 @@
-import Link from 'next/link'
 import type { ReactNode } from 'react'
+import { DraftOrCanceledBadge } from '#components/events/draft-or-canceled-badge.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { Card } from '#components/ui/card.tsx'
-import { LinkProgress } from '#components/ui/nav-link.tsx'
-import { formatDay } from '#lib/date-format'
-import type { NotesListItem } from '#lib/notes/view'
+import { Section } from '#components/layout/page.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { formatDate, formatMonthAndDay, formatShortMonthAndDay, isFarAhead } from '#lib/date-format'
+import { topicAnchorOf } from '#lib/notes/topics/view'
+import { type ListedMeeting, type MeetingDetails, splitLatestFromOlder } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
+import { cutAtWord, directionOf } from '#lib/unicode'
 
-const maxShownTopics = 4
-const cardsAboveFold = 3
+const maxShownTopics = 10
+const maxTopicLength = 120
 
-export function NotesList({ notes }: { notes: readonly NotesListItem[] }): ReactNode {
+type Heading = 'h2' | 'h3'
+type ListProps = { meetings: readonly ListedMeeting[] }
+
+/** A page of the list of notes: the latest meetings in full, then a row for each older one under its year. */
+export function NotesList({ meetings }: ListProps): ReactNode {
+  const { latest, older } = splitLatestFromOlder(meetings)
+  const yearAbove = latest.at(-1)?.year
+
   return (
-    <ul className="grid grid-cols-1 gap-5 sm:grid-cols-2 lg:grid-cols-3">
-      {notes.map(({ slug, title, startsAt, timeZone, topics, excerpt, covered, photo }, at) => (
-        <Card key={slug} as="li" className="card-linked p-2.5">
-          <EventCover
-            event={covered}
-            photo={photo}
-            shape="card"
-            simple
-            lazy={at >= cardsAboveFold}
-            className="aspect-video"
-          />
-          <div className="p-3 wrap-anywhere">
-            <p className="fact text-muted">
-              <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>
-            </p>
-            <h2 dir={directionOf(title)} className="mt-1 text-lead leading-tight">
-              <Link href={paths.notes(slug)} prefetch={false} className="card-link">
-                {title}
-                <LinkProgress />
-              </Link>
-            </h2>
-            <div className="mt-2.5 text-[0.9375rem] text-muted leading-snug">
-              {topics.length > 0 ? <Topics topics={topics} /> : <p dir={directionOf(excerpt)}>{excerpt}</p>}
-            </div>
-          </div>
-        </Card>
+    <>
+      {latest.length > 0 ? <LatestMeetings meetings={latest} heading="h2" /> : null}
+      {[...Map.groupBy(older, ({ year }) => year)].map(([year, ofYear]) => (
+        <section key={year} className="archive-year">
+          <h2>{year === yearAbove ? t('Earlier in {year}', { year }) : year}</h2>
+          <ul>
+            {ofYear.map((meeting) => (
+              <MeetingRow
+                key={meeting.id}
+                meeting={meeting}
+                day={formatShortMonthAndDay(meeting.startsAt, meeting.timeZone)}
+                heading="h3"
+              />
+            ))}
+          </ul>
+        </section>
       ))}
+    </>
+  )
+}
+
+/** The top of the list of notes, for other pages. */
+export function PastEventsSection({ meetings }: ListProps): ReactNode {
+  if (meetings.length === 0) return null
+
+  return (
+    <Section title={t('Past events')} aside={<TextLink href={paths.allNotes()}>{t('See all notes')}</TextLink>}>
+      <LatestMeetings meetings={meetings} heading="h3" />
+    </Section>
+  )
+}
+
+function LatestMeetings({ meetings, heading }: ListProps & { heading: Heading }): ReactNode {
+  return (
+    <ul className="archive-latest">
+      {meetings.map((meeting) =>
+        meeting.details ? (
+          <MeetingInFull key={meeting.id} meeting={meeting} details={meeting.details} heading={heading} />
+        ) : (
+          <MeetingRow key={meeting.id} meeting={meeting} day={dayOf(meeting)} heading={heading} />
+        ),
+      )}
     </ul>
   )
 }
 
-function Topics({ topics }: { topics: readonly string[] }): ReactNode {
-  const shown = topics.length > maxShownTopics ? topics.slice(0, maxShownTopics - 1) : topics
+/** The day of a meeting that has no year above it. A recent one needs none. */
+function dayOf({ startsAt, timeZone }: ListedMeeting): string {
+  return isFarAhead(new Date(), startsAt) ? formatDate(startsAt, timeZone) : formatMonthAndDay(startsAt, timeZone)
+}
+
+type MeetingProps = { meeting: ListedMeeting; heading: Heading }
+
+function MeetingInFull({ meeting, details, heading }: MeetingProps & { details: MeetingDetails }): ReactNode {
+  const { came, photo, covered } = details
+
   return (
-    <ul className="grid list-disc gap-1 ps-4 marker:text-rim">
-      {shown.map((topic, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: topics can have the same title, and their order does not change
-        <li key={at}>
-          <bdi dir={directionOf(topic)}>{topic}</bdi>
+    <li className="archive-meeting">
+      <div className="archive-meeting-head">
+        <EventCover event={covered} photo={photo} shape="card" simple lazy />
+        <div>
+          <MeetingTitle meeting={meeting} heading={heading} />
+          <p className="fact text-muted">
+            <time dateTime={meeting.startsAt.toISOString()}>{dayOf(meeting)}</time>
+            {came ? ` · ${t('{count, plural, one {# came} other {# came}}', { count: came })}` : null}{' '}
+            <DraftOrCanceledBadge status={meeting.status} />
+          </p>
+        </div>
+      </div>
+      {meeting.topics.length > 0 ? (
+        <TopicsWithTakeaways meeting={meeting} />
+      ) : (
+        <p dir={directionOf(meeting.excerpt)} className="archive-quote">
+          {meeting.excerpt}
+        </p>
+      )}
+    </li>
+  )
+}
+
+function MeetingTitle({ meeting: { slug, title, hasNotes }, heading: Title }: MeetingProps): ReactNode {
+  return (
+    <Title dir={directionOf(title)} className="archive-title">
+      <TextLink href={hasNotes ? paths.notes(slug) : paths.event(slug)} className="card-link static">
+        {title}
+      </TextLink>
+    </Title>
+  )
+}
+
+function TopicsWithTakeaways({ meeting: { slug, topics } }: { meeting: ListedMeeting }): ReactNode {
+  const shown = topics.length > maxShownTopics ? topics.slice(0, maxShownTopics - 1) : topics
+
+  return (
+    <ul className="archive-topics">
+      {shown.map((topic) => (
+        <li key={topic.slug} dir={directionOf(topic.title)}>
+          <TextLink href={`${paths.notes(slug)}#${topicAnchorOf(topic.slug)}`} className="card-link static">
+            {cutAtWord(topic.title, maxTopicLength)}
+          </TextLink>
+          {topic.takeaway ? (
+            <p dir={directionOf(topic.takeaway)} className="archive-quote">
+              {topic.takeaway}
+            </p>
+          ) : null}
         </li>
       ))}
       {shown.length < topics.length ? (
-        <li className="list-none">{t('and {count} more', { count: topics.length - shown.length })}</li>
+        <li className="fact text-muted">{t('and {count} more', { count: topics.length - shown.length })}</li>
       ) : null}
     </ul>
+  )
+}
+
+function MeetingRow({ meeting, day, heading }: MeetingProps & { day: string }): ReactNode {
+  const { startsAt, status, topics, excerpt } = meeting
+
+  return (
+    <li className="archive-row">
+      <div>
+        <MeetingTitle meeting={meeting} heading={heading} />
+        <time dateTime={startsAt.toISOString()} className="fact text-muted">
+          {day}
+        </time>
+      </div>
+      <p>
+        <DraftOrCanceledBadge status={status} />
+        {excerpt ? <bdi>{excerpt}</bdi> : null}
+        {topics.slice(0, maxShownTopics).map(({ slug, title }) => (
+          <span key={slug} className="archive-row-topic">
+            <bdi>{cutAtWord(title, maxTopicLength)}</bdi>{' '}
+          </span>
+        ))}
+      </p>
+    </li>
   )
 }

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
@@ -52,10 +51,13 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; 
 
 function NoRsvps({ own }: { own: boolean }): ReactNode {
   if (!own) return <p className="text-muted">{t('No upcoming RSVPs.')}</p>
-  const action = (
-    <ButtonLink href={paths.events()} variant="secondary">
-      {t('See upcoming events')}
-    </ButtonLink>
+
+  return (
+    <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
+      <p className="text-muted">{t('No RSVPs yet. Save a seat at the next event.')}</p>
+      <ButtonLink href={paths.events()} variant="secondary">
+        {t('See upcoming events')}
+      </ButtonLink>
+    </div>
   )
-  return <EmptyState action={action}>{t('No RSVPs yet. Save a seat at the next event.')}</EmptyState>
 }

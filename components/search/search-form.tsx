@@ -11,6 +11,7 @@ import { t, tIn } from '#lib/translation/t'
 
 const filters = perLanguage(() => [
   ['', t('Everything')] as const,
+  ['discussion', t('Discussions')] as const,
   ...Object.entries(kinds).flatMap(([kind, { filter }]) => (filter ? [[kind, filter()] as const] : [])),
 ])
 

@@ -3,8 +3,10 @@ import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { zoneName } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
@@ -64,7 +66,9 @@ export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
                 dir="auto"
                 className="p-3 text-fine font-semibold leading-tight wrap-anywhere"
               >
-                {topic}
+                <TextLink href={paths.search(topic)} className="card-link static hover:underline">
+                  {topic}
+                </TextLink>
               </StickyNote>
             ))}
           </ul>

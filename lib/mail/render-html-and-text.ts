@@ -206,11 +206,10 @@ function blockToText(block: MailBlock): string {
   return 'small' in block ? block.small : block.text
 }
 
-/** Warns once of links that give a seat: under the button if it is one of them, or else under the first. */
-function withSeatWarningBlock(blocks: readonly MailBlock[]): readonly MailBlock[] {
-  const personal = blocks.filter((block) => hasSeatLink(blockToText(block)))
-  const above = personal.find((block) => 'link' in block && !('picture' in block)) ?? personal[0]
-  return above ? blocks.toSpliced(blocks.indexOf(above) + 1, 0, { small: seatWarning() }) : blocks
+/** The footer's paragraphs: a warning if a link gives a seat, then why the reader gets the email. */
+function footerOf(blocks: readonly MailBlock[], why: string, contactEmail: string | null): string[] {
+  const reason = contactEmail ? `${why} ${t('Questions? Reply, or write to {email}.', { email: contactEmail })}` : why
+  return blocks.some((block) => hasSeatLink(blockToText(block))) ? [seatWarning(), reason] : [reason]
 }
 
 /** The preview text that mailboxes show next to the subject: the first sentence. */
@@ -243,14 +242,14 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
   const shades = accentShades(accent)
   // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
-  const blocks = withSeatWarningBlock(contactEmail ? all : all.filter((block) => !('asksForReply' in block)))
-  const footer = contactEmail ? `${why} ${t('Questions? Reply, or write to {email}.', { email: contactEmail })}` : why
-  const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
+  const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
+  const footer = footerOf(blocks, why, contactEmail)
+  const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer.join('\n')}\n`
   const rows = [
     mailLogo ? textRowHtml(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',
     textRowHtml(name, `${small};font-weight:600;padding:0 0 16px`, escapeHtml(name), 'muted'),
     ...blocks.map((block) => blockToHtml(block, shades.light)),
-    textRowHtml(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
+    ...footer.map((line) => textRowHtml(line, `${small};padding:8px 0 0`, escapeHtml(line), 'muted')),
   ]
   const html = `<!doctype html><html lang="${siteLanguage()}">${headHtml(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewTextOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))

@@ -25,30 +25,7 @@ import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
-import {
-  filterPhrasesQuotedInNotes,
-  type NotesForEditor,
-  type NotesPage,
-  type NotesView,
-  topicTitlesOf,
-} from './view.ts'
-
-const pageSize = 30
-
-/** A page of published notes, latest event first. */
-export async function getPublishedNotesList(_actor: Actor, page: number): Promise<NotesPage> {
-  const rows = await store.listPublishedNotesRows(db(), { skip: (page - 1) * pageSize, take: pageSize + 1 })
-  const covers = await listCovers(
-    db(),
-    rows.map(({ eventId }) => eventId),
-  )
-  const notes = rows.slice(0, pageSize).flatMap(({ eventId, event, tree, photos: [photo = null] }) => {
-    const covered = covers.get(eventId)
-    const text = { topics: topicTitlesOf(tree), excerpt: excerptOf(tree) }
-    return covered ? [{ ...event, startsAt: event.startsAt.toISOString(), ...text, photo, covered }] : []
-  })
-  return { notes, page, hasOlder: rows.length > pageSize }
-}
+import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, topicTitlesOf } from './view.ts'
 
 /** The notes of an event; null if there are none that the actor may read. */
 export async function getNotes(actor: Actor, slug: string): Promise<NotesView | null> {

@@ -2,7 +2,6 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
-import { publicEvents } from '#lib/events/rules-status'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
 import type { BoardNotes, Confidentiality, DraftTopic } from '#lib/notes/text/rules'
@@ -90,29 +89,6 @@ export async function readEventWithNotes(
 /** Locks an event's notes until commit, if it has any. */
 export async function lockNotes(tx: Tx, eventId: string): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid FOR NO KEY UPDATE`
-}
-
-type ListedNotes = Pick<NotesExtras, 'photos'> & {
-  eventId: string
-  tree: Root
-  event: { slug: string; title: string; startsAt: Date; timeZone: string }
-}
-
-/** Published notes, latest event first. Leaves out the notes of unpublished events. */
-export async function listPublishedNotesRows(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
-  const rows = await tx.notes.findMany({
-    where: { status: 'published', event: publicEvents },
-    select: {
-      eventId: true,
-      tree: true,
-      photos: true,
-      event: { select: { slug: true, title: true, startsAt: true, timeZone: true } },
-    },
-    orderBy: [{ event: { startsAt: 'desc' } }, { eventId: 'asc' }],
-    ...range,
-  })
-  // The cast is needed because Prisma types `tree` and `photos` only as JSON.
-  return rows as unknown as ListedNotes[]
 }
 
 const draftColumns = {

@@ -28,21 +28,6 @@ export type NotesEvent = Pick<
   | 'links'
 >
 
-/** An entry in the list of notes, with its topics, or an excerpt if it has none. */
-export type NotesListItem = {
-  slug: string
-  title: string
-  startsAt: string
-  timeZone: string
-  topics: string[]
-  excerpt: string
-  /** The first photo. Without one, the list shows the event's cover. */
-  photo: PictureView | null
-  covered: EventWithCover
-}
-
-export type NotesPage = { notes: NotesListItem[]; page: number; hasOlder: boolean }
-
 export type NotesExtras = {
   photos: PictureView[]
   recordingUrl: string | null

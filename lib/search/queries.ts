@@ -8,7 +8,7 @@ import type { SearchAnswer } from './schema.ts'
 import * as store from './store-find-and-rank.ts'
 import { findClosestMatches } from './store-fuzzy-matches.ts'
 import { translateSitePagesInIndex } from './store-site-pages.ts'
-import { createHighlightMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
+import { createHighlightMatcher, toSearchResult, withoutDuplicateMeetings, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
 const maxSimilar = 100
@@ -60,7 +60,9 @@ export async function searchSite(
     ...close.initials,
   ])
   const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
-  const items = withoutDuplicateNotes([...exact.items, ...others].slice(0, perPage), wantsNotes)
+  const items = withoutDuplicateMeetings(
+    withoutDuplicateNotes([...exact.items, ...others].slice(0, perPage), wantsNotes),
+  )
   return ok({
     results: items.map((item) => toSearchResult(item, who.organizer, matchesIn)),
     similar: exact.items.length === 0 && others.length > 0,

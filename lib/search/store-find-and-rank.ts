@@ -4,7 +4,7 @@ import type { Query } from './rules-query.ts'
 import { filterSearchableKinds, type ItemKind, indexKindValuesOf } from './rules-searchable-kinds.ts'
 import type { Calendar } from './rules-time-expressions.ts'
 import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
-import type { FoundItem } from './view.ts'
+import { type FoundItem, wordStartOf } from './view.ts'
 
 /** What the searcher may see: organizers see drafts, members see people. */
 export type Searcher = { organizer: boolean; member: boolean }
@@ -160,7 +160,7 @@ export function candidatesToScoreSql(query: Query, who: Searcher, compiled: stri
   // This `setweight` changes no weights. It makes PostgreSQL decompress a long text's `words` once, instead of once for
   // each comparison in the score.
   return Prisma.sql`(
-    SELECT s."kind", s."ownerId", s."id", setweight(s."words", 'A', '{}') AS "words",
+    SELECT s."kind", s."ownerId", s."id", s."address", setweight(s."words", 'A', '{}') AS "words",
            coalesce(e."date", s."mentioned"[1], s."day") AS "date"
     ${matchingRowsSql(query, who, matchesQuerySql(compiled))} LIMIT ${most})`
 }
@@ -223,6 +223,22 @@ export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
 /** The inputs for ranking: SQL queries for the candidates, an SQL score, and the terms that a result may lack. */
 type Ranking = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
+/** SQL: whether the address of event `e` leads to its notes. */
+const leadsToNotes = Prisma.sql`(event_is_published(e) AND e."overAt" <= clock_timestamp()
+  AND EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'))`
+
+/** SQL: for the notes `s`, the text of their topics, which has takeaways first and no labels. Otherwise null. */
+const textOfTopics = Prisma.sql`CASE WHEN s."kind" = 'notes' THEN (
+  SELECT string_agg(concat_ws(' — ', t."title", nullif(t."body", '')), ' · ' ORDER BY n."position")
+    FROM "SearchItem" t JOIN "NotesTopic" n ON n."id" = t."id" WHERE t."kind" = 'topic' AND t."ownerId" = s."ownerId") END`
+
+/** SQL: the part of row `s`'s text around its first match. Notes prefer the text of their topics. */
+const textAroundMatchSql = (starts: readonly string[]) => Prisma.sql`(
+  SELECT substr(text, greatest(1, first.at - 200), 800)
+    FROM unnest(ARRAY[${textOfTopics}, s."body"]) WITH ORDINALITY texts(text, nth),
+      LATERAL (SELECT min(nullif(strpos(lower(' ' || text), start), 0)) AS at FROM unnest(${starts}::text[]) start) first
+   WHERE text IS NOT NULL ORDER BY first.at IS NULL, nth LIMIT 1)`
+
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
 export async function readRankedItems(
   tx: Tx,
@@ -231,7 +247,10 @@ export async function readRankedItems(
   page: PageRange,
 ): Promise<FoundItems> {
   const { stems, terms } = compiled
-  const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
+  const starts = [
+    ...stems.map((stem) => ` ${wordStartOf(stem)}`),
+    ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? []),
+  ]
   const lacking = optional.map(
     (term) => Prisma.sql`CASE WHEN NOT ${matchesQuerySql(tsqueryOfTerm(term))} THEN ${term.typed} END`,
   )
@@ -239,8 +258,7 @@ export async function readRankedItems(
     SELECT s."kind", s."id", s."label", s."address", s."title", coalesce(e."date", s."day") AS "date", s."mentioned", s."public",
            e."slug" AS "eventSlug", e."title" AS "eventTitle", event_is_public(e) AS "eventIsPublic", found."score"::float,
            array_remove(${textArray(lacking)}, NULL) AS "missing",
-           substr(s."body", greatest(1, (
-             SELECT min(nullif(strpos(lower(' ' || s."body"), start), 0)) FROM unnest(${starts}::text[]) start) - 200), 800) AS "body"
+           s."kind" = 'event' AND ${leadsToNotes} AS "leadsToNotes", ${textAroundMatchSql(starts)} AS "body"
     FROM (
       SELECT s."kind", s."ownerId", s."id", s."date", ${score} AS "score"
       FROM (${Prisma.join(matches, ' UNION ALL ')}) s
@@ -281,6 +299,12 @@ export function matchCountSql(query: Query, who: Searcher, compiled: string): Pr
   return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matchingRowsSql(query, who, matchesQuerySql(compiled))} LIMIT ${maxRanked}) found)`
 }
 
+/**
+ * SQL: events and the topics of boards only announce a subject, so they count less than what was said about it. The
+ * weight is below a half, because `ts_rank` counts a word as typed ("retries") twice as much as another form ("retry").
+ */
+const weightOfKind = Prisma.sql`CASE WHEN s."kind" = 'event' OR s."kind" = 'topic' AND s."address" IS NULL THEN 0.45 ELSE 1 END`
+
 async function findByCompiledQuery(
   tx: Tx,
   query: Query,
@@ -302,7 +326,7 @@ async function findByCompiledQuery(
   )
   // `ts_rank` also considers word frequency and proximity, but it can't score matches on an item's kind, date or
   // initials (`hints`). Searches with those use our own score.
-  const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
+  const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery) * ${weightOfKind}` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
   return readRankedItems(tx, compiled, { matches, score }, page)
 }

@@ -18,6 +18,8 @@ export type FoundItem = {
   eventSlug: string | null
   eventTitle: string | null
   eventIsPublic: boolean | null
+  /** For an event: whether its address leads to its notes. */
+  leadsToNotes: boolean
   score: number
   /** The search words that this item lacks, if it is a partial match. */
   missing: string[]
@@ -45,6 +47,13 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
   return [...new Set(items.map((item) => replacementOf(item) ?? item))]
 }
 
+/** If the results have both an event that leads to its notes and those notes, keeps only the better of the two. */
+export function withoutDuplicateMeetings(items: readonly FoundItem[]): FoundItem[] {
+  const opensNotes = ({ kind, leadsToNotes }: FoundItem) => kind === 'notes' || leadsToNotes
+  const firstOfMeeting = (item: FoundItem) => items.find((one) => opensNotes(one) && one.eventSlug === item.eventSlug)
+  return items.filter((item) => !opensNotes(item) || firstOfMeeting(item) === item)
+}
+
 export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
   const { kind, id, title, eventTitle, label, mentioned, missing } = item
   return {
@@ -63,13 +72,13 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
 }
 
 function searchResultHrefOf(
-  { kind, id, label, title, address, eventSlug }: FoundItem,
+  { kind, id, label, title, address, eventSlug, leadsToNotes }: FoundItem,
   forOrganizer: boolean,
 ): string | null {
   const event = eventSlug ?? ''
   switch (kind) {
     case 'event':
-      return paths.event(event)
+      return leadsToNotes ? paths.notes(event) : paths.event(event)
     case 'topic':
       if (address === null) return paths.boardTopic(event, id)
       // Right after an upgrade, a notes topic's slug (`address`) is still empty, so link to the notes instead.
@@ -107,6 +116,9 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
   return at < text.length ? [...parts, { text: text.slice(at), match: false }] : parts
 }
 
+/** How the words with a stem begin. A final i is dropped, because they may have a y there: "queri" is the stem of "query". */
+export const wordStartOf = (stem: string): string => (stem.length > 3 ? stem.replace(/i$/, '') : stem)
+
 /**
  * Returns a function that finds a search's words in a text, for highlighting.
  * @param stems - the searched words as the English dictionary stems them: "consist" for "consistency"
@@ -118,8 +130,7 @@ export function createHighlightMatcher(
   needles: readonly string[] = [],
   initials: readonly string[] = [],
 ): Matcher {
-  // Drop a stem's final i, because the word may have a y there: "queri" is the stem of "query".
-  const starts = stems.map((stem) => (stem.length > 3 ? stem.replace(/i$/, '') : stem))
+  const starts = stems.map(wordStartOf)
   const isMatch = (folded: string) =>
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
   const isWithin = (folded: string) =>

@@ -164,11 +164,14 @@ CREATE FUNCTION search_when(VARIADIC days text[]) RETURNS tsvector LANGUAGE sql 
     SELECT 'when:' || part FROM unnest(days) day, unnest(ARRAY[left(day, 4), left(day, 7), substr(day, 6, 2)]) part WHERE part <> ''))
 $$;
 
--- The titles and lines that a moderator has hidden on the board of an event.
+-- The titles and lines that a moderator has hidden on the board of an event. A line also counts without a label such as
+-- "Takeaway:", which the text of a topic leaves out (lib/notes/topics/view-search-text.ts).
 CREATE FUNCTION search_hidden(event_id uuid) RETURNS text[] LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
+DECLARE label text := '^(?:[☐☑] |[^:]{4,30}:\s+)';
 BEGIN
   RETURN ARRAY(SELECT "title" FROM "Topic" WHERE "boardId" = event_id AND "hidden"
-    UNION SELECT "text" FROM "Line" WHERE "boardId" = event_id AND "hidden");
+    UNION SELECT "text" FROM "Line" WHERE "boardId" = event_id AND "hidden")
+    || ARRAY(SELECT regexp_replace("text", label, '') FROM "Line" WHERE "boardId" = event_id AND "hidden" AND "text" ~ label);
 END $$;
 
 -- A text without the hidden parts. Short parts are removed only as whole words.

@@ -81,13 +81,14 @@ BEGIN
     FROM "Topic" t WHERE t."boardId" = source."eventId" AND t."status" = 'discussed' AND NOT t."hidden";
   item."address" := source."slug"; item."body" := search_without(regexp_replace(source."text", '\s+', ' ', 'g'), hidden);
   item."public" := true; item."names" := search_fold(item."title");
-  item."words" := search_marks('{topic}', '{}') || search_when(source."day") || search_words(item."title", 'A')
+  item."words" := search_marks('{topic,discussion}', '{}') || search_when(source."day") || search_words(item."title", 'A')
     || search_words(item."body", 'C') || search_words(details, 'C') || search_initials(item."title", true) || search_initials(item."body", false);
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR UPDATE OR DELETE ON "NotesTopic" FOR EACH ROW EXECUTE FUNCTION search_write();
 
--- Notes: without what a moderator has hidden on the board. Queries take the title from the event.
+-- Notes: without what a moderator has hidden on the board. Queries take the title from the event. Headings are
+-- found, but stay out of the text for excerpts.
 CREATE FUNCTION search_item(source "Notes") RETURNS "SearchItem" LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
 DECLARE
   item "SearchItem";
@@ -96,10 +97,12 @@ DECLARE
     '$.children[*]?(@.type == "element" && @.tagName like_regex "^h[1-6]$")'), ' '), hidden);
 BEGIN
   item."kind" := 'notes'; item."ownerId" := source."eventId"; item."id" := source."eventId"; item."title" := '';
-  item."body" := search_without(search_text(source."tree"), hidden); item."public" := source."status" = 'published';
+  item."body" := regexp_replace(search_without(search_text(jsonb_path_query_array(source."tree",
+    '$.children[*]?(@.type == "text" || !(@.tagName like_regex "^h[1-6]$"))')), hidden), '[☐☑] ', '', 'g');
+  item."public" := source."status" = 'published';
   item."names" := search_fold(headings);
   item."words" := search_marks('{notes}', '{}') || search_when((SELECT "date" FROM "Event" WHERE "id" = source."eventId"))
-    || search_words(headings, 'B') || search_words(item."body", 'D');
+    || search_words(headings, 'B') || search_words(search_without(search_text(source."tree"), hidden), 'D');
   RETURN item;
 END $$;
 CREATE TRIGGER search_rows AFTER INSERT OR DELETE ON "Notes" FOR EACH ROW EXECUTE FUNCTION search_write();

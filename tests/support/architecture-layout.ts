@@ -140,7 +140,7 @@ export const exemptFiles = {
     'lib/import/content/merge-duplicate-meetings.ts',
     'lib/import/content/report.ts',
     'components/events/overview/',
-    'components/events/past-events.tsx',
+    'components/events/draft-or-canceled-badge.tsx',
     'components/events/rsvp/rsvp-card.tsx',
     'components/events/series/publish-drafts-notice.tsx',
     'app/organize/events/[id]/edit/page.tsx',

@@ -119,13 +119,13 @@ export async function replaceCalendar(_before: FormState, form: FormData): Promi
 export async function endOneSession(form: FormData): Promise<void> {
   const given = parse(sessionBody, formValues(form))
   if (given.ok) await endSession(await currentActor(), given.value.sessionId)
-  redirect(paths.settings())
+  return redirectToSettingsSection('devices')
 }
 
 /** Signs out all other devices. */
 export async function endTheOthers(): Promise<void> {
   await endOtherSessions(await currentActor())
-  redirect(paths.settings())
+  return redirectToSettingsSection('devices')
 }
 
 /** Signs out all devices. */

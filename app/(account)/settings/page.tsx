@@ -1,20 +1,21 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
+import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
 import { PersonalCalendarFeed } from '#components/events/calendar/personal-calendar-feed.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
-import { AlwaysNamedSwitch } from '#components/events/rsvp/always-named-switch.tsx'
 import { AutoRsvpSwitches } from '#components/events/series/auto-rsvp-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { OnOffForm } from '#components/organize/on-off-form.tsx'
 import { EmailChangeForm } from '#components/people/address/email-change-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
-import { SearchVisibilitySwitch } from '#components/people/search-visibility-switch.tsx'
+import { SettingsFold } from '#components/people/settings-fold.tsx'
 import { SignedInDevices } from '#components/people/signed-in-devices.tsx'
-import { InvitationEmailsSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { Actor } from '#lib/auth/actor'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { currentZoneName } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
@@ -28,6 +29,7 @@ import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#l
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
+import { formatNumber } from '#lib/wording'
 import {
   askForAddress,
   askForAddressAgain,
@@ -47,27 +49,28 @@ export const generateMetadata = (): Metadata => ({ title: t('Settings'), robots:
 
 export default async function SettingsPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.settings())
-  const [rsvps, series, moderated, sessions, waiting, subscribed, findable, site, token] = await Promise.all([
+  const [rsvps, moderated, sessions, waiting, site] = await Promise.all([
     getMyRsvps(actor),
-    getSeriesForRegularSignup(actor),
     getModeratedEvents(actor),
     getSessions(actor),
     getPendingAddressChange(actor),
-    getIsSubscribed(actor),
-    getOwnSearchVisibility(actor),
     currentSite(),
-    getCalendarToken(actor),
   ])
-  const calendar =
-    token &&
-    calendarSubscribeLinks(
-      env().siteUrl + paths.ownCalendar(token),
-      t('My events, {community}', { community: site.name }),
-    )
-  const zone = actor.timeZone ?? site.timeZone
+
   return (
     <Page width="text">
       <PageHeader title={t('Settings')} kicker={actor.email} />
+      <Section title={t('Your RSVPs')} id="going" className="mt-0!">
+        <UpcomingRsvps rsvps={rsvps} own />
+      </Section>
+      {moderated.length > 0 ? (
+        <Section title={t('Events you moderate')} id="moderating">
+          <ModeratedEvents events={moderated} />
+        </Section>
+      ) : null}
+      <Section title={t('Preferences')}>
+        <Switches actor={actor} />
+      </Section>
       <Section title={t('Profile')}>
         <ProfileForm
           name={actor.name}
@@ -76,63 +79,105 @@ export default async function SettingsPage(): Promise<ReactNode> {
           action={saveProfileForm}
         />
       </Section>
-      <Section title={t('Email address')} id="address">
+      <div className="mt-12 border-line border-b">
         {waiting ? (
-          <PendingEmailChange change={waiting} ask={askForAddressAgain} cancel={callOffAddress} />
+          <SettingsFold id="address" title={t('Email address')} summary={actor.email} open>
+            <PendingEmailChange change={waiting} ask={askForAddressAgain} cancel={callOffAddress} />
+          </SettingsFold>
         ) : (
-          <EmailChangeForm action={askForAddress} />
+          <EmailChangeForm email={actor.email} action={askForAddress} />
         )}
-      </Section>
-      <Section title={t('Your RSVPs')} id="going">
-        <UpcomingRsvps rsvps={rsvps} own />
-      </Section>
-      {calendar ? (
-        <Section title={t('Your calendar')} id="calendar">
-          <PersonalCalendarFeed links={calendar} action={replaceCalendar} />
-        </Section>
-      ) : null}
-      {series.length > 0 ? (
-        <Section title={t('Series')} id="series">
-          <AutoRsvpSwitches series={series} action={switchRegular} />
-        </Section>
-      ) : null}
-      {moderated.length > 0 ? (
-        <Section title={t('Events you moderate')} id="moderating">
-          <ModeratedEvents events={moderated} />
-        </Section>
-      ) : null}
-      <Section title={t('Invitations to future events')} id="invitations">
-        <InvitationEmailsSwitch subscribed={subscribed === true} action={switchInvitations} />
-      </Section>
-      <Section title={t('Your name at events')} id="named">
-        <AlwaysNamedSwitch isOn={await getIsAlwaysNamed(actor)} action={switchAlwaysNamed} />
-      </Section>
-      <Section title={t('Search')} id="search">
-        <SearchVisibilitySwitch findable={findable} action={switchFindable} />
-      </Section>
-      <Section title={t('Your devices')} id="devices">
-        <SignedInDevices
-          sessions={sessions}
-          zone={zone}
-          end={endOneSession}
-          endOthers={endTheOthers}
-          endAll={leaveEverywhere}
-        />
-      </Section>
-      <Section title={t('Your data')}>
-        <p className="mb-5 max-w-[36rem] text-muted">
-          {t('Download everything we keep about you, or delete your account.')}{' '}
-          <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
-        </p>
-        <div className="flex flex-wrap gap-3">
-          <ButtonLink href={paths.api.ownData()} variant="secondary" plain>
-            {t('Download my data')}
-          </ButtonLink>
-          <ButtonLink href={paths.forgetMe()} variant="secondary">
-            {t('Delete my account')}
-          </ButtonLink>
-        </div>
-      </Section>
+        <CalendarFold actor={actor} community={site.name} />
+        <SettingsFold id="devices" title={t('Your devices')} summary={formatNumber(sessions.length)}>
+          <SignedInDevices
+            sessions={sessions}
+            zone={actor.timeZone ?? site.timeZone}
+            end={endOneSession}
+            endOthers={endTheOthers}
+            endAll={leaveEverywhere}
+          />
+        </SettingsFold>
+        <DataFold />
+      </div>
     </Page>
+  )
+}
+
+async function Switches({ actor }: { actor: Actor }): Promise<ReactNode> {
+  const [subscribed, series, isAlwaysNamed, findable] = await Promise.all([
+    getIsSubscribed(actor),
+    getSeriesForRegularSignup(actor),
+    getIsAlwaysNamed(actor),
+    getOwnSearchVisibility(actor),
+  ])
+
+  return (
+    <div className="border-line border-b">
+      <div id="invitations">
+        <OnOffForm
+          isOn={subscribed === true}
+          action={switchInvitations}
+          label={t('Invite me to future events')}
+          hint={t('We email you invitations, and sometimes news.')}
+        />
+      </div>
+      <div id="series">
+        <AutoRsvpSwitches series={series} action={switchRegular} />
+      </div>
+      <div id="named">
+        <OnOffForm
+          isOn={isAlwaysNamed}
+          action={switchAlwaysNamed}
+          label={t('Always show my name')}
+          hint={t('On the page of each event where you have a seat, except under the Chatham House Rule.')}
+        />
+      </div>
+      <div id="search">
+        <OnOffForm
+          isOn={findable}
+          action={switchFindable}
+          label={t('Let members find me')}
+          hint={t('Other members can search for your name.')}
+        />
+      </div>
+    </div>
+  )
+}
+
+async function CalendarFold({ actor, community }: { actor: Actor; community: string }): Promise<ReactNode> {
+  const token = await getCalendarToken(actor)
+  if (!token) return null
+
+  const links = calendarSubscribeLinks(
+    env().siteUrl + paths.ownCalendar(token),
+    t('My events, {community}', { community }),
+  )
+  return (
+    <PersonalCalendarFeed action={replaceCalendar}>
+      <CalendarSubscription key={links.address} links={links}>
+        {t(
+          'Subscribe to see your RSVPs in your calendar, with the links to join. Keep the address to yourself: anyone who has it can see them, and take part as you.',
+        )}
+      </CalendarSubscription>
+    </PersonalCalendarFeed>
+  )
+}
+
+function DataFold(): ReactNode {
+  return (
+    <SettingsFold id="data" title={t('Your data')} summary={t('Download or delete')}>
+      <p className="mb-5 max-w-[36rem] text-muted">
+        {t('Download everything we keep about you, or delete your account.')}{' '}
+        <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
+      </p>
+      <div className="flex flex-wrap gap-3">
+        <ButtonLink href={paths.api.ownData()} variant="secondary" plain>
+          {t('Download my data')}
+        </ButtonLink>
+        <ButtonLink href={paths.forgetMe()} variant="secondary">
+          {t('Delete my account')}
+        </ButtonLink>
+      </div>
+    </SettingsFold>
   )
 }

@@ -1,17 +1,18 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
-import { PastEvents } from '#components/events/past-events.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
+import { PastEventsSection } from '#components/notes/notes-list.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Card } from '#components/ui/card.tsx'
-import { timeZoneOfActor } from '#lib/auth/actor'
+import { timeZoneOfActor, visitor } from '#lib/auth/actor'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
@@ -19,8 +20,10 @@ import { getEventsPage } from '#lib/events/lists/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
 import { getNextEvent } from '#lib/events/pages/queries'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
+import { eventsPerPage } from '#lib/events/view'
 import { currentActor, currentCookies } from '#lib/http/current-request'
-import { getNotesTeasers } from '#lib/notes/highlights/queries'
+import { getLatestMeetings } from '#lib/notes/queries-list'
+import { meetingsPerPage } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
@@ -35,20 +38,21 @@ export const generateMetadata = (): Metadata => ({
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
   const listQuery = await searchParams
   const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
-  const isFirstPage = aheadPage === 1 && pastPage === 1
+  if (pastPage > 1) redirect(await notesPathOfPastPage(pastPage))
+
+  const isFirstPage = aheadPage === 1
   const actor = await currentActor()
   const [site, next, ahead, past] = await Promise.all([
     currentSite(),
     isFirstPage ? getNextEvent(actor) : null,
     getEventsPage(actor, 'upcoming', aheadPage),
-    getEventsPage(actor, 'past', pastPage),
+    isFirstPage ? getLatestMeetings(actor) : [],
   ])
-  const [teasers, gathering, remembered] = await Promise.all([
-    getNotesTeasers(actor, past.events),
+  const [gathering, remembered] = await Promise.all([
     next && getTopicsAndGuests(actor, next.id),
     next && getRememberedSeat(actor, await currentCookies(), next.id),
   ])
-  const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
+  const later = ahead.events.filter(({ id }) => id !== next?.id)
   const board = gathering?.board ?? null
   const join = next && (await getJoinOption(actor, next, remembered))
   return (
@@ -94,17 +98,14 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
           <Pager page={ahead.page} pages={ahead.pages} href={(page) => `${paths.events()}?upcoming=${page}`} />
         </Section>
       ) : null}
-      {aheadPage > 1 || past.events.length === 0 ? null : (
-        <Section title={t('Past events')}>
-          <PastEvents events={past.events} teasers={teasers} />
-          <Pager
-            label={t('Pages of past events')}
-            page={past.page}
-            pages={past.pages}
-            href={(page) => `${paths.events()}?page=${page}`}
-          />
-        </Section>
-      )}
+      <PastEventsSection meetings={past} />
     </Page>
   )
+}
+
+/** Links to `/events?page=` mean a page of past events. This is the page of notes that has the first of them. */
+async function notesPathOfPastPage(wanted: number): Promise<string> {
+  const { page } = await getEventsPage(visitor, 'past', wanted)
+  const newerEvents = (page - 1) * eventsPerPage
+  return paths.allNotes(Math.floor(newerEvents / meetingsPerPage) + 1)
 }

@@ -12,6 +12,7 @@ import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { paths } from '#lib/paths'
 import { searchSite } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
+import { withKindFilter } from '#lib/search/view-kind-filter'
 import { t } from '#lib/translation/t'
 import { NoResults } from './no-results.tsx'
 
@@ -20,7 +21,9 @@ export const generateMetadata = (): Metadata => ({ title: t('Search'), robots: {
 export default async function SearchPage({ searchParams }: PageProps<'/search'>): Promise<ReactNode> {
   const asked = await searchParams
   const first = (value: string | string[] | undefined) => (Array.isArray(value) ? value[0] : value)
-  const { q, page } = searchQuery.parse({ q: first(asked.q), page: first(asked.page) })
+  const { q: typed, page } = searchQuery.parse({ q: first(asked.q), page: first(asked.page) })
+  // The field in the list of notes sends its filter beside the words.
+  const q = asked.kind === 'discussion' ? withKindFilter(typed, asked.kind) : typed
   const found = q.trim() === '' ? null : await searchWithRateLimit(q, page)
   return (
     <Page width="text">

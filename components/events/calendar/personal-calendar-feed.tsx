@@ -1,24 +1,28 @@
+'use client'
+
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { useForm } from '#components/organize/use-form.ts'
+import { SettingsFold } from '#components/people/settings-fold.tsx'
+import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { CalendarLinks } from '#lib/calendar/subscribe'
 import { t } from '#lib/translation/t'
-import { CalendarSubscription } from './calendar-subscription.tsx'
 
-/** Links to subscribe to a member's personal calendar feed, and a button that replaces its secret URL. */
-export function PersonalCalendarFeed({ links, action }: { links: CalendarLinks; action: FormAction }): ReactNode {
+/**
+ * The fold of a member's personal calendar feed, with a button that replaces its secret URL. It opens to show an error.
+ * `children` are the links to subscribe.
+ */
+export function PersonalCalendarFeed({ action, children }: { action: FormAction; children: ReactNode }): ReactNode {
+  const { failure, submit } = useForm(action)
+
   return (
-    <>
-      <CalendarSubscription key={links.address} links={links}>
-        {t(
-          'Subscribe to see your RSVPs in your calendar, with the links to join. Keep the address to yourself: anyone who has it can see them, and take part as you.',
-        )}
-      </CalendarSubscription>
-      <SingleButtonForm action={action} fields={{}} className="mt-8 grid justify-items-start gap-4">
+    <SettingsFold id="calendar" title={t('Your calendar')} summary={t('Add your RSVPs')} open={failure !== null}>
+      {children}
+      <form action={submit} className="mt-8 grid justify-items-start gap-4">
+        <FormErrors failure={failure} />
         <p>{t('Shared it by mistake? Get a new address, and the old one stops working.')}</p>
         <SubmitButton variant="secondary">{t('Replace address')}</SubmitButton>
-      </SingleButtonForm>
-    </>
+      </form>
+    </SettingsFold>
   )
 }

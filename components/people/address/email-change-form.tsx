@@ -3,36 +3,40 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
+import { SettingsFold } from '#components/people/settings-fold.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { t } from '#lib/translation/t'
 
-export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
+/** The form in its fold, which opens to show an error. `email` is the current address. */
+export function EmailChangeForm({ email, action }: { email: string; action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (
-    <form action={submit} className="grid max-w-[28rem] gap-5">
-      <FormErrors failure={failure} scope="address" />
-      <TextInput
-        key={typed.email}
-        {...field('email')}
-        type="email"
-        label={t('New email address')}
-        hint={t('We’ll email both addresses. The change takes effect once you’ve confirmed from both.')}
-        autoComplete="off"
-        required
-      />
-      <Checkbox
-        key={`gone-${typed.oldIsGone}`}
-        scope="address"
-        name="oldIsGone"
-        label={t('I can’t open my old mailbox')}
-        hint={t('Then confirm only from the new one. The change takes three days.')}
-        defaultChecked={typed.oldIsGone === 'on'}
-      />
-      <div>
-        <SubmitButton variant="secondary">{t('Change email address')}</SubmitButton>
-      </div>
-    </form>
+    <SettingsFold id="address" title={t('Email address')} summary={email} open={failure !== null}>
+      <form action={submit} className="grid max-w-[28rem] gap-5">
+        <FormErrors failure={failure} scope="address" />
+        <TextInput
+          key={typed.email}
+          {...field('email')}
+          type="email"
+          label={t('New email address')}
+          hint={t('We’ll email both addresses. The change takes effect once you’ve confirmed from both.')}
+          autoComplete="off"
+          required
+        />
+        <Checkbox
+          key={`gone-${typed.oldIsGone}`}
+          scope="address"
+          name="oldIsGone"
+          label={t('I can’t open my old mailbox')}
+          hint={t('Then confirm only from the new one. The change takes three days.')}
+          defaultChecked={typed.oldIsGone === 'on'}
+        />
+        <div>
+          <SubmitButton variant="secondary">{t('Change email address')}</SubmitButton>
+        </div>
+      </form>
+    </SettingsFold>
   )
 }

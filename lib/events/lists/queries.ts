@@ -1,5 +1,4 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { isPublishedEvent } from '#lib/events/rules-status'
 import { splitTitleAtNumber, titleWithNextFreeNumber } from '#lib/events/rules-title-numbers'
 import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from '#lib/events/view'
 import * as rows from './store.ts'
@@ -50,12 +49,6 @@ export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<E
 /** Upcoming events after this one, soonest first, for the home page. */
 export async function getUpcomingEventsAfter(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
   return rows.listEventsAfter(after, limit)
-}
-
-/** The latest events that were held, for the home page. */
-export async function getRecentEvents(_actor: Actor, limit: number): Promise<EventView[]> {
-  const events = await rows.listEvents({ ahead: false, drafts: false, limit: 2 * limit })
-  return events.filter(isPublishedEvent).slice(0, limit)
 }
 
 /**

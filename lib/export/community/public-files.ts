@@ -4,6 +4,7 @@ import type { Tx } from '#lib/db/client'
 import { attendanceCount } from '#lib/events/attendance/store'
 import { calendarUidOf } from '#lib/events/calendar/queries'
 import { linksIn } from '#lib/markdown/wiki'
+import { listAllMeetings } from '#lib/notes/queries-list'
 import { paths } from '#lib/paths'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readSiteTexts } from '#lib/site/store'
@@ -34,6 +35,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const texts = await readSiteTexts(tx)
   const logo = await readLogo(tx)
   const events = await store.listPublicEventSummaries(tx)
+  const eventLists = staticEventLists(events, await listAllMeetings(tx))
   const library = staticLibraryLists(
     await store.listPublishedPageSummaries(tx),
     await store.listResources(tx),
@@ -57,7 +59,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     }
   }
 
-  yield* filesOf([staticHomePage(site, texts, events), ...layout.smallPrint, ...staticEventLists(events), ...library])
+  yield* filesOf([staticHomePage(site, texts, events), ...layout.smallPrint, ...eventLists, ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))

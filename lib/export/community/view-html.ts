@@ -107,13 +107,19 @@ function renderPicture({ id, alt }: Picture, up: string): Element {
   return h('img', { src: up + picturePathOf(id), alt, loading: 'lazy' })
 }
 
-function renderListItem({ id, title, url, path, facts, line, picture }: Item, up: string): Element {
+function renderListItem({ id, title, url, path, facts, line, picture, points }: Item, up: string): Element {
   const href = path ? `${up}${path}.html` : url
   return h('li', { id, dir: 'auto' }, [
     picture ? h('span', { className: 'thumbnail' }, [renderPicture(picture, up)]) : null,
     href ? h('a', { href }, title) : title,
     facts ? h('small', facts) : null,
     line ? h('p', line) : null,
+    points
+      ? h(
+          'ul',
+          points.map((point) => h('li', { dir: 'auto' }, point)),
+        )
+      : null,
   ])
 }
 

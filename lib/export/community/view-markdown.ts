@@ -44,9 +44,10 @@ function renderPictureMarkdown({ id, alt }: Picture, up: string): string {
   return pictureMarkdown({ url: up + picturePathOf(id), alt })
 }
 
-function renderListItemMarkdown({ title, url, path, facts, line, picture }: Item, up: string): string {
+function renderListItemMarkdown({ title, url, path, facts, line, picture, points = [] }: Item, up: string): string {
   const target = path ? `${up}${path}.md` : url?.replace(/[()<>\\]/g, '\\$&')
   const name = target ? `[${escapeLinkText(title)}](${target})` : escapeMarkdown(title)
   const image = picture ? `${renderPictureMarkdown(picture, up)} ` : ''
-  return `- ${image}${name}${facts ? ` (${escapeMarkdown(facts)})` : ''}${line ? `: ${escapeMarkdown(line)}` : ''}`
+  const below = points.map((point) => `\n  - ${escapeMarkdown(point)}`).join('')
+  return `- ${image}${name}${facts ? ` (${escapeMarkdown(facts)})` : ''}${line ? `: ${escapeMarkdown(line)}` : ''}${below}`
 }

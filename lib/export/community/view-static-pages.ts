@@ -2,6 +2,7 @@ import { formatDay, formatEventTime, type HourCycle, zoneName } from '#lib/date-
 import { formatShortPlace } from '#lib/events/view'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
+import type { ListedMeeting } from '#lib/notes/view-list'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { entryKinds } from '#lib/resources/library/view-library-page'
 import type { LinkSource } from '#lib/resources/mentions/view'
@@ -22,6 +23,8 @@ export type Item = {
   facts?: string
   line?: string
   picture?: Picture
+  /** Lines in a list below the item. */
+  points?: string[]
 }
 export type Picture = { id: string; alt: string }
 export type Section = { heading?: string } & (
@@ -151,11 +154,19 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
   )
 }
 
-export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
+/** What the list of notes says about a meeting: a line for each topic of the latest, and one line for the others. */
+function contentsOfMeeting({ topics, excerpt, details }: ListedMeeting): Pick<Item, 'line' | 'points'> {
+  const lines = topics.map(({ title, takeaway }) => (takeaway ? `${title} — ${takeaway}` : title))
+  return details && lines.length > 0 ? { points: lines } : { line: joinWithDots(excerpt, ...lines) }
+}
+
+/** The list of events, which is also the list of notes. */
+export function staticEventLists(events: readonly EventItem[], meetings: readonly ListedMeeting[]): StaticPage[] {
+  const contents = new Map(meetings.map((meeting) => [meeting.id, contentsOfMeeting(meeting)]))
   return paginate('events', t('Events'), events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
-      items: ofYear.map(listItemOfEvent),
+      items: ofYear.map((event) => ({ ...listItemOfEvent(event), ...contents.get(event.id) })),
     })),
   )
 }

@@ -38,7 +38,7 @@ dd { margin: 0; }
 main img { display: block; max-width: 100%; max-height: 32rem; margin: 1rem 0; border-radius: 0.5rem; }
 .thumbnail img { max-width: 8rem; max-height: 3.5rem; margin: 0 0 0.25rem; }
 .items { padding: 0; list-style: none; }
-.items li { padding: 0.6rem 0; border-top: 1px solid var(--line); }
+.items > li { padding: 0.6rem 0; border-top: 1px solid var(--line); }
 .items li:target { background: var(--soft); }
 .items a { font-weight: 600; }
 .items small { display: block; }

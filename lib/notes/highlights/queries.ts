@@ -43,17 +43,3 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   return readHighlights(Prisma.sql`(SELECT previous_event_id(${eventId}::uuid))`)
 }
-
-/** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */
-export type Teaser = { photo: PictureView | null; topic: string | null; topics: number }
-
-/** Teasers by event id. Events without published notes are left out. */
-export async function getNotesTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
-  if (events.length === 0) return new Map()
-  const rows = await db().$queryRaw<(Teaser & { id: string })[]>`
-    SELECT e."id", n."photos" -> 0 AS "photo",
-      (SELECT t."title" FROM "NotesTopic" t WHERE t."eventId" = e."id" ORDER BY t."position" LIMIT 1) AS "topic",
-      (SELECT count(*)::int FROM "NotesTopic" t WHERE t."eventId" = e."id") AS "topics"
-      FROM ${published} WHERE e."id" = ANY(${events.map(({ id }) => id)}::uuid[])`
-  return new Map(rows.map(({ id, ...teaser }) => [id, teaser]))
-}

@@ -7,6 +7,7 @@ import {
   isNotReachedHeading,
   structuralHeading,
 } from '#lib/notes/text/rules-headings'
+import { searchTextOf } from './view-search-text.ts'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
@@ -47,12 +48,7 @@ export function topicSectionsOf(tree: Root): Section[] {
   return starts.flatMap((heading, at) => {
     if (heading.level < level || !isTopicHeading(heading)) return []
     const next = starts[at + 1]?.block ?? end
-    const text = collapseWhitespace(
-      tree.children
-        .slice(heading.block + 1, next)
-        .map(textOf)
-        .join(' '),
-    )
+    const text = searchTextOf(tree.children.slice(heading.block + 1, next))
     return [{ title: heading.title, text, firstBlock: heading.block, lastBlock: next - 1 }]
   })
 }

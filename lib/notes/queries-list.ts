@@ -1,0 +1,58 @@
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { attendanceCount } from '#lib/events/attendance/store'
+import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
+import { listMeetingRows } from './store-list.ts'
+import {
+  type ListedMeeting,
+  type MeetingNotes,
+  type MeetingRow,
+  type MeetingsPage,
+  maxWithoutNotes,
+  meetingsInFull,
+  meetingsPerPage,
+  needsExcerpt,
+  pickMeetingsInFull,
+  splitLatestFromOlder,
+  toListedMeeting,
+} from './view-list.ts'
+
+// The list of notes. Drafts are never included, not even for organizers.
+
+/** A page of past meetings, with or without notes. The first page has the latest in full. */
+export async function getPublishedNotesList(_actor: Actor, page: number): Promise<MeetingsPage> {
+  const rows = await listMeetingRows(db(), { skip: (page - 1) * meetingsPerPage, take: meetingsPerPage + 1 })
+  const meetings = await withNotes(db(), rows.slice(0, meetingsPerPage), page === 1 ? meetingsInFull : 0)
+  return { meetings, hasOlder: rows.length > meetingsPerPage }
+}
+
+/** The latest meeting with notes in full, after any newer ones without. If there is none, the last few that were held. */
+export async function getLatestMeetings(_actor: Actor): Promise<ListedMeeting[]> {
+  const rows = await listMeetingRows(db(), { take: 1 + maxWithoutNotes, withoutCanceled: true })
+  const { latest, older } = splitLatestFromOlder(await withNotes(db(), rows, 1))
+  return latest.length > 0 ? latest : older
+}
+
+/** The whole list, for the static site. */
+export async function listAllMeetings(tx: Tx): Promise<ListedMeeting[]> {
+  return withNotes(tx, await listMeetingRows(tx, {}), meetingsInFull)
+}
+
+/** Reads whole notes only where the list shows more than the titles of their topics. */
+async function withNotes(tx: Tx, rows: readonly MeetingRow[], countInFull: number): Promise<ListedMeeting[]> {
+  const inFull = pickMeetingsInFull(rows, countInFull)
+  const ids = [...inFull, ...rows.filter(needsExcerpt)].map(({ id }) => id)
+  const notes = await readNotesByEvent(tx, ids)
+  return rows.map((row) => toListedMeeting(row, notes.get(row.id), inFull.includes(row)))
+}
+
+async function readNotesByEvent(tx: Tx, ids: readonly string[]): Promise<Map<string, MeetingNotes>> {
+  if (ids.length === 0) return new Map()
+
+  const rows = await tx.$queryRaw<(MeetingNotes & { id: string })[]>`
+    SELECT e."id", notes."tree", notes."photos" -> 0 AS "photo", ${attendanceCount} AS "came",
+           json_build_object('title', e."title", 'cover', ${coverJson}, 'generatedCover', ${generatedCoverJson}) AS "covered"
+      FROM "Event" e JOIN "Notes" notes ON notes."eventId" = e."id" AND notes."status" = 'published'
+     WHERE e."id" = ANY(${ids}::uuid[])`
+  return new Map(rows.map(({ id, ...notes }) => [id, notes]))
+}

@@ -1,0 +1,46 @@
+import type { Element, RootContent } from 'hast'
+import { isHeading } from '#lib/markdown/headings'
+import { factsLine, structuralHeading } from '#lib/notes/text/rules-headings'
+import {
+  blockTextOf,
+  groupBlocksByLabel,
+  groupLinesBy,
+  isElement,
+  isList,
+  type NotesPart,
+} from './view-group-blocks-by-label.ts'
+
+// `search_hidden` in prisma/sql/search-words.sql takes the same off a hidden line, so that it is still recognized.
+const checkbox = /^[☐☑] /
+const labelOrCheckbox = /^(?:[☐☑] |[^:]{4,30}:\s+)/
+
+/**
+ * A topic's text for search, without labels, checkboxes, votes and minutes. The takeaways come first, because an
+ * excerpt shows the first match, or else the beginning.
+ */
+export function searchTextOf(nodes: readonly RootContent[]): string {
+  const blocks = nodes.filter(isElement).filter((block, at) => at > 0 || !factsLine.test(blockTextOf(block)))
+  const parts = groupBlocksByLabel(blocks)
+  const takeaways = parts.filter(({ kind }) => kind === 'takeaways')
+  const others = parts.filter(({ kind }) => kind !== 'takeaways')
+
+  const lines = [...takeaways, ...others].flatMap(linesOfPart).filter(Boolean)
+  return lines.map((line, at) => (at === lines.length - 1 || endsSentence(line) ? line : `${line} ·`)).join(' ')
+}
+
+const endsSentence = (line: string) => /[\p{Sentence_Terminal}:…]["”’»)]?$/u.test(line)
+
+function linesOfPart({ kind, blocks, isTitled }: NotesPart): string[] {
+  if (isTitled || kind === 'text') return blocks.slice(isTitled ? 1 : 0).flatMap(linesOfBlock)
+
+  // In a part without a title, each line starts with its own label.
+  const lines = blocks.flatMap((block) => groupLinesBy(block, (line) => line))
+  return lines.map(([, line]) => blockTextOf(line).replace(labelOrCheckbox, ''))
+}
+
+function linesOfBlock(block: Element): string[] {
+  if (isHeading(block) && structuralHeading.test(blockTextOf(block))) return []
+
+  const lines = isList(block) ? block.children.filter(isElement) : [block]
+  return lines.map((line) => blockTextOf(line).replace(checkbox, ''))
+}

@@ -1,0 +1,90 @@
+import type { Root } from 'hast'
+import type { EventWithCover } from '#lib/events/pictures/view'
+import type { EventStatus } from '#lib/events/rules-status'
+import { excerptOf } from '#lib/markdown/excerpt'
+import { takeawaysOf } from '#lib/notes/topics/view'
+import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
+import type { PictureView } from '#lib/site/pictures/rules'
+import { cutAtWord } from '#lib/unicode'
+
+export const meetingsPerPage = 30
+
+/** How many meetings the list of notes shows in full. */
+export const meetingsInFull = 3
+
+/** How many newer events without notes may stand above or between the meetings in full. */
+export const maxWithoutNotes = 3
+
+const maxTakeawayLength = 240
+
+type StoredTopic = { title: string; slug: string; firstBlock: number; lastBlock: number }
+
+type Meeting = {
+  id: string
+  slug: string
+  title: string
+  status: EventStatus
+  startsAt: Date
+  timeZone: string
+  year: string
+  hasNotes: boolean
+}
+
+export type MeetingRow = Meeting & { topics: StoredTopic[] }
+
+/** `photo` is the first of the notes. Without one, the list shows the event's cover. */
+export type MeetingDetails = { came: number | null; photo: PictureView | null; covered: EventWithCover }
+
+export type MeetingNotes = MeetingDetails & { tree: Root }
+
+export type ListedTopic = { title: string; slug: string; takeaway: string | null }
+
+/**
+ * A meeting in the list of notes. Only notes without topics have an `excerpt`. Only a meeting that is shown in full has
+ * `details`, and takeaways for its topics.
+ */
+export type ListedMeeting = Meeting & { topics: ListedTopic[]; excerpt: string; details: MeetingDetails | null }
+
+/** A page of the list, latest first. */
+export type MeetingsPage = { meetings: ListedMeeting[]; hasOlder: boolean }
+
+/** A heading such as "Key takeaways" is stored as a topic, but readers don't take it for one. */
+const topicsOf = ({ topics }: MeetingRow) => topics.filter(({ title }) => !partKindOfLabel(title))
+
+/** The meetings to show in full: the latest `count` with notes, unless many events without notes came after them. */
+export function pickMeetingsInFull(rows: readonly MeetingRow[], count: number): MeetingRow[] {
+  return rows
+    .slice(0, count + maxWithoutNotes)
+    .filter(({ hasNotes }) => hasNotes)
+    .slice(0, count)
+}
+
+export const needsExcerpt = (row: MeetingRow): boolean => row.hasNotes && topicsOf(row).length === 0
+
+/** `notes` must be given for a meeting in full, and for one that needs an excerpt. */
+export function toListedMeeting(row: MeetingRow, notes: MeetingNotes | undefined, isInFull: boolean): ListedMeeting {
+  const inFull = isInFull ? notes : undefined
+  const topics = topicsOf(row).map((topic) => ({
+    title: topic.title,
+    slug: topic.slug,
+    takeaway: inFull ? firstTakeawayOf(inFull.tree, topic) : null,
+  }))
+
+  return {
+    ...row,
+    topics,
+    excerpt: notes && topics.length === 0 ? excerptOf(notes.tree) : '',
+    details: inFull ? { came: inFull.came, photo: inFull.photo, covered: inFull.covered } : null,
+  }
+}
+
+function firstTakeawayOf(tree: Root, { firstBlock, lastBlock }: StoredTopic): string | null {
+  const [takeaway] = takeawaysOf({ ...tree, children: tree.children.slice(firstBlock + 1, lastBlock + 1) })
+  return takeaway ? cutAtWord(takeaway, maxTakeawayLength) : null
+}
+
+/** Splits the list after the last meeting in full. Both parts keep their order. */
+export function splitLatestFromOlder(meetings: readonly ListedMeeting[]): Record<'latest' | 'older', ListedMeeting[]> {
+  const end = meetings.findLastIndex(({ details }) => details !== null) + 1
+  return { latest: meetings.slice(0, end), older: meetings.slice(end) }
+}
