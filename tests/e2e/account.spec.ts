@@ -16,12 +16,43 @@ async function comeIn(page: Page, email: string, name: string): Promise<void> {
   await expect(page).toHaveURL(/\/settings/)
 }
 
+const fold = (page: Page, title: string) => page.locator('main summary', { hasText: title })
+
 for (const scripts of [true, false])
   test.describe(`JavaScript: ${scripts}`, () => {
     test.use({ javaScriptEnabled: scripts })
 
+    test('settings lead with RSVPs, and each switch takes effect at once', async ({ page }) => {
+      await comeIn(page, freshAddress('sam'), 'Sam')
+      await expect(page.getByRole('main').getByRole('heading', { level: 2 }).first()).toHaveText('Your RSVPs')
+
+      for (const name of ['Invite me to future events', 'Always show my name', 'Let members find me'])
+        for (const checked of [true, false]) {
+          await page.getByRole('switch', { name }).click()
+          await expect(page.getByRole('switch', { name })).toBeChecked({ checked })
+        }
+    })
+
+    test('a fold of the settings opens for its anchor, its error and its result', async ({ page, request }) => {
+      const email = freshAddress('max')
+      await comeIn(page, email, 'Max')
+      await expect(page.getByLabel('New email address')).toBeHidden()
+      await fold(page, 'Email address').click()
+      await page.getByLabel('New email address').fill('max@nowhere')
+      await page.getByRole('button', { name: 'Change email address' }).click()
+      await expect(page.getByText('That doesn’t look like an email address.').first()).toBeVisible()
+
+      await signInByMail(request, email, 'Max')
+      await page.goto('/')
+      await page.goto('/settings#devices')
+      await page.getByRole('button', { name: 'Sign out of other devices' }).click()
+      await expect(page.getByRole('button', { name: 'Sign out of other devices' })).toHaveCount(0)
+      await expect(page.getByText('This device')).toBeVisible()
+    })
+
     test('“Send again” says that it sent the emails about a change of address', async ({ page }) => {
       await comeIn(page, freshAddress('lee'), 'Lee')
+      await fold(page, 'Email address').click()
       await page.getByLabel('New email address').fill(freshAddress('lee-new'))
       await page.getByRole('button', { name: 'Change email address' }).click()
       const again = page.getByRole('button', { name: 'Send again' })
@@ -43,6 +74,7 @@ test.describe('without JavaScript', () => {
   }) => {
     const [old, next] = [freshAddress('kim'), freshAddress('kim-new')]
     await comeIn(page, old, 'Kim')
+    await fold(page, 'Email address').click()
     await page.getByLabel('New email address').fill(next)
     await page.getByRole('button', { name: 'Change email address' }).click()
     await expect(page.getByText('Confirm from your old address and the new one')).toBeVisible()
@@ -64,6 +96,7 @@ test.describe('without JavaScript', () => {
     expect(file.headers()['content-disposition']).toContain('attachment')
     expect(await file.json()).toMatchObject({ profile: { name: 'Kim', email: next } })
 
+    await fold(page, 'Your data').click()
     await page.getByRole('link', { name: 'Delete my account' }).click()
     await page.getByLabel('Type your email address to confirm').fill(old)
     await page.getByRole('button', { name: 'Delete my account' }).click()
@@ -94,6 +127,7 @@ test('a session ends at once when another one revokes it', async ({ page, reques
   for (const device of [page.request, request]) await signInByMail(device, email, 'Lee')
   expect((await request.get('/settings')).url()).toMatch(/\/settings$/)
   await page.goto('/settings')
+  await fold(page, 'Your devices').click()
   await expect(page.getByText('This device')).toHaveCount(1)
   await page.getByRole('button', { name: /^Sign out of .*(?<!devices)$/ }).click()
   await expect(page.getByRole('button', { name: /^Sign out of .*(?<!devices)$/ })).toHaveCount(0)

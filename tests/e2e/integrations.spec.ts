@@ -42,7 +42,7 @@ test.describe('without JavaScript', () => {
 
   test('a member subscribes to their own calendar, and replaces its address', async ({ page }) => {
     await signInAs(page, 'member')
-    await page.goto('/settings')
+    await page.goto('/settings#calendar')
     const address = page.getByLabel('Calendar address')
     const old = await address.inputValue()
     expect(await (await page.request.get(old)).text()).toContain('BEGIN:VCALENDAR')

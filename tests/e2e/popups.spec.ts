@@ -33,6 +33,7 @@ test('the settings find a zone by city, confirm saving, and ask before signing o
   await page.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(page.getByRole('dialog').getByText('Saved.')).toBeVisible()
   await expect(zone).toHaveValue('America/New_York')
+  await page.getByText('Your devices').click()
   await page.getByRole('button', { name: 'Sign out of all devices' }).click()
   const question = page.getByRole('alertdialog')
   await question.getByRole('button', { name: 'Cancel' }).click()

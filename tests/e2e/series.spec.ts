@@ -87,8 +87,10 @@ test('a member is counted in for a series, and has a seat at its other events to
   await expectSeatSaved(page)
 
   await page.getByRole('link', { name: 'Change that' }).click()
-  await page.getByRole('button', { name: `Stop counting me in for ${name}` }).click()
-  await expect(page.getByRole('button', { name: `Count me in by default for ${name}` })).toBeVisible()
+  const countedIn = page.getByRole('switch', { name: `Count me in by default for ${name}` })
+  await expect(countedIn).toBeChecked()
+  await countedIn.click()
+  await expect(countedIn).not.toBeChecked()
 
   await signInAs(page, 'organizer')
   await page.goto('/organize/events')

@@ -35,6 +35,7 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   await page.getByRole('button', { name: 'Sign in on this device' }).click()
   await page.goto('/settings')
   await expect(page.getByLabel('Name')).toHaveValue('Ada')
+  await page.getByText('Your devices').click()
   await page.getByRole('button', { name: 'Sign out of all devices' }).click()
   await page.getByRole('alertdialog').getByRole('button', { name: 'Sign out' }).click()
   await expect(page.getByRole('link', { name: 'Sign in' })).toBeVisible()

@@ -80,8 +80,10 @@ test('a guest has “Show my name” remembered with their seat, and turns it of
   await expect(page.getByLabel('Show my name')).toBeChecked()
 
   await page.goto('/settings')
-  await page.locator('#named').getByRole('button', { name: 'Turn off' }).click()
-  await expect(page.getByRole('button', { name: 'Always show my name' })).toBeVisible()
+  const alwaysNamed = page.locator('#named').getByRole('switch', { name: 'Always show my name' })
+  await expect(alwaysNamed).toBeChecked()
+  await alwaysNamed.click()
+  await expect(alwaysNamed).not.toBeChecked()
   await page.goto(`/events/${slug}`)
   await expect(page.getByLabel('Show my name')).not.toBeChecked()
 })

@@ -67,7 +67,8 @@ async function otherAddress(page: Page): Promise<void> {
   const email = freshAddress(`looker-${long.solid.slice(0, 30).toLowerCase()}`)
   await visit(page, paths.settings())
   const field = page.getByLabel('New email address')
-  if (await field.isVisible()) {
+  if ((await field.count()) > 0) {
+    await page.locator('summary', { hasText: 'Email address' }).click()
     await field.fill(email)
     await page.getByRole('button', { name: 'Change email address' }).click()
   }

@@ -54,6 +54,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
       by: organizer,
       go: async (page) => {
         await visit(page, paths.settings())
+        await page.getByText('Your devices').click()
         await page.getByRole('button', { name: 'Sign out of all devices' }).click()
         await page.getByRole('alertdialog').waitFor()
       },

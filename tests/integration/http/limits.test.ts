@@ -111,7 +111,7 @@ it('never prevents people from ending their sessions', async () => {
   await as(ana)
   await leadsTo(saveSeat(formOf({ eventId, slug })))
   await spend('act')
-  expect(await leadsTo(endTheOthers())).toBe('/settings')
+  expect(await leadsTo(endTheOthers())).toBe('/settings#devices')
   expect(await db().session.findUnique({ where: { id: stolen.id } })).toBeNull()
 })
 

@@ -36,6 +36,8 @@ it.each([online, inPerson])(
 
     expect(texts.filter(({ text }) => givesSeat(text)).length).toBeGreaterThan(30)
     expect(texts.filter(({ text }) => warningsIn(text) !== Number(givesSeat(text))).map(({ kind }) => kind)).toEqual([])
+    const aboveFooter = sent.filter(({ mail }) => warningsIn(mail.text.slice(0, mail.text.lastIndexOf('\n-- \n'))) > 0)
+    expect(aboveFooter.map(({ kind }) => kind)).toEqual([])
   },
   120_000,
 )

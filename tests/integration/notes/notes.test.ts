@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
+import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
-import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor } from '#lib/notes/queries'
+import { getPublishedNotesList } from '#lib/notes/queries-list'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 
@@ -140,19 +141,27 @@ it('refuses a save based on an outdated revision', async () => {
   expect(['One', 'Two']).toContain(await markdownOf())
 })
 
+/** The meetings of which the list shows anything from their notes. */
+async function listedNotes(actor: Actor): Promise<unknown[]> {
+  const { meetings } = await getPublishedNotesList(actor, 1)
+  return meetings.filter(
+    ({ hasNotes, topics, excerpt, details }) => hasNotes || topics.length > 0 || excerpt || details,
+  )
+}
+
 it("shows a draft only to organizers and the event's moderators", async () => {
   const { eventId, slug, organizer, moderator, member } = await aClosedMeeting()
   await draftNotesFromBoard(eventId)
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
-    expect((await getPublishedNotesList(actor, 1)).notes).toEqual([])
+    expect(await listedNotes(actor)).toEqual([])
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ ok: false })
   }
   for (const actor of [organizer, moderator]) {
     expect(await getNotes(actor, slug)).toMatchObject({ status: 'draft', mayEdit: true })
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
   }
-  expect((await getPublishedNotesList(organizer, 1)).notes, 'lists hold what is published').toEqual([])
+  expect(await listedNotes(organizer), 'lists hold what is published').toEqual([])
 })
 
 it('lets organizers publish and unpublish', async () => {
@@ -161,7 +170,7 @@ it('lets organizers publish and unpublish', async () => {
   expect(await publishNotes(organizer, eventId, { markdown: '## Clocks', revision: 0 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toMatchObject({ status: 'published', mayEdit: false })
   expect(await getPublishedNotesList(visitor, 1)).toMatchObject({
-    notes: [{ slug, topics: ['Clocks'] }],
+    meetings: [{ slug, topics: [{ title: 'Clocks' }] }],
     hasOlder: false,
   })
   expect(await unpublishNotes(organizer, eventId, { markdown: '## Clocks', revision: 1 })).toMatchObject({ ok: true })
@@ -192,7 +201,7 @@ it('hides the notes of a draft event from everyone else', async () => {
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await getNotes(visitor, slug)).toBeNull()
-  expect((await getPublishedNotesList(visitor, 1)).notes).toEqual([])
+  expect(await listedNotes(visitor)).toEqual([])
 })
 
 it('lets moderators write, but only organizers publish or change published notes', async () => {

@@ -7,9 +7,10 @@ import { getAnnouncement } from '#lib/events/invitations/queries'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { getHighlights, getNotesTeasers } from '#lib/notes/highlights/queries'
+import { getHighlights } from '#lib/notes/highlights/queries'
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
+import { getLatestMeetings } from '#lib/notes/queries-list'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -53,7 +54,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   const shown = async () => [
     (await getCarryOversAndLastHighlights(olga, next.id)).lastTime,
     await getHighlights(olga, last.id),
-    (await getNotesTeasers(olga, [last])).get(last.id) ?? null,
+    (await getLatestMeetings(olga)).find(({ details, topics }) => details || topics.length > 0) ?? null,
   ]
   expect(await shown()).toEqual([null, null, null])
   await publish(olga, last.id)
@@ -62,7 +63,11 @@ it('shows takeaways, photo and topics only while the notes are published, also t
     takeaways: ['Add jitter.', 'Two', 'Three'].map((text) => ({ text, topic: 'Clocks' })),
     photo,
   }
-  expect(await shown()).toMatchObject([highlights, highlights, { photo, topic: 'Clocks', topics: 2 }])
+  expect(await shown()).toMatchObject([
+    highlights,
+    highlights,
+    { details: { photo }, topics: [{ title: 'Clocks' }, { title: 'Queues' }] },
+  ])
   expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
   expect(await shown()).toEqual([null, null, null])

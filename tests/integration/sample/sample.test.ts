@@ -10,7 +10,8 @@ import { getEventIcsFile } from '#lib/events/pages/queries'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { getFeed } from '#lib/notes/feeds/queries'
-import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
+import { getNotes } from '#lib/notes/queries'
+import { getPublishedNotesList } from '#lib/notes/queries-list'
 import { signInLocally } from '#lib/people/commands'
 import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
@@ -68,9 +69,9 @@ it('loads the community with its events, notes, people and library', async () =>
   expect(await db().tag.groupBy({ by: ['stage'], where: { stage: { not: null }, uses: { gt: 0 } } })).toHaveLength(5)
   expect(accepted(await signInLocally('member', '')).email).toBe('ananya@example.org')
   expect(await db().event.count({ where: { status: 'published', startTime: null } })).toBe(events.length)
-  expect((await getPublishedNotesList(visitor, 1)).notes.at(-1)).toMatchObject({
+  expect((await getPublishedNotesList(visitor, 1)).meetings.findLast(({ hasNotes }) => hasNotes)).toMatchObject({
     slug: '2023-04-06-coffee-chat-01',
-    topics: expect.arrayContaining(['Production readiness']),
+    topics: expect.arrayContaining([expect.objectContaining({ title: 'Production readiness' })]),
   })
 
   // The library has tags, so that a search finds what people remember of it.

@@ -141,6 +141,20 @@ it('does not find a topic or a line in notes once a moderator has hidden it on t
   expect(JSON.stringify(notes?.excerpt)).not.toMatch(/rudely|Quarrelsome/)
 })
 
+it('does not find a hidden line that starts with a label', async () => {
+  const meeting = await aClosedMeeting()
+  const { organizer, eventId } = meeting
+  accepted(await startNotes(organizer, eventId))
+  accepted(
+    await publishNotes(organizer, eventId, { markdown: '## Clocks\n\n- Takeaway: They rudely drift', revision: 0 }),
+  )
+  await db().line.updateMany({ data: { text: 'Takeaway: They rudely drift' } })
+  expect(await foundBy(meeting, 'rudely')).toEqual(everybody('topic'))
+
+  await db().line.updateMany({ data: { hidden: true } })
+  expect(await foundBy(meeting, 'rudely')).toEqual(nobody)
+})
+
 it('finds resources for everyone, and drafts of library pages for organizers only', async () => {
   const meeting = await aMeeting()
   await db().resource.create({

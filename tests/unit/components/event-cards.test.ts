@@ -6,7 +6,6 @@ import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.t
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
-import { PastEvents } from '#components/events/past-events.tsx'
 import { placeName } from '#components/events/place-name.ts'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
@@ -46,17 +45,6 @@ it('shows covers, and does not say that no one is going', () => {
   const list = html(createElement(LaterEvents, { events: [anEvent({ cover })] }))
   expect(list).toContain('src="/pictures/1"')
   expect(list).not.toContain('going')
-})
-
-it('shows a past event with its first photo, or else its cover, and marks one that was canceled', () => {
-  const photo = { ...cover, url: '/pictures/photo' }
-  const events = [anEvent({ cover, came: 14, hasNotes: true }), anEvent({ id: 'f', cover, status: 'cancelled' })]
-  const list = createElement(PastEvents, { events, teasers: new Map([['e', { photo, topic: 'Clocks', topics: 3 }]]) })
-  const [held, canceled] = html(list).split('</li>')
-  expect(held).toMatch(/pictures\/photo.*href="\/notes\/chat".*March 14, 2024.*14 came · Notes.*Clocks.* and 2 more/)
-  expect(held).not.toContain('/events/chat')
-  expect(held).not.toContain('/pictures/1')
-  expect(canceled).toMatch(/pictures\/1.*href="\/events\/chat".*Canceled/)
 })
 
 const site = { name: 'Tea', hosts: 'Inês Carvalho and Bo Li', logoVersion: null } as SiteView

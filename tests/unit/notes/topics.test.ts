@@ -7,15 +7,18 @@ const sections = (markdown: string) => topicSectionsOf(renderMarkdownOrThrow(mar
 
 describe('the topics of notes', () => {
   it.each([
-    ['## Raft\n\n### Takeaways\n\n- Logs\n\n## Not reached\n\n- Paxos', { Raft: 'Takeaways Logs' }],
+    ['## Raft\n\n### Takeaways\n\n- Logs\n\n## Not reached\n\n- Paxos', { Raft: 'Logs' }],
     ['# April\n\nHello\n\n## Raft\n\nLogs\n\n## Paxos', { Raft: 'Logs', Paxos: '' }],
     ['# Raft\n\n## Logs\n\n# Paxos', { Raft: 'Logs', Paxos: '' }],
-    ['# Raft\n\n## Takeaways\n\nLogs', { Raft: 'Takeaways Logs' }],
+    ['# Raft\n\n## Takeaways\n\nLogs', { Raft: 'Logs' }],
     ['## Attendees\n\nAna\n\n## Topics\n\n### Raft\n\nLogs\n\n## Actions\n\nRead', { Raft: 'Logs' }],
-    ['## Raft\n\nLogs[^1]\n\n[^1]: Long ones', { Raft: 'Logs1' }],
+    ['## Raft\n\nLogs[^1]\n\n[^1]: Long ones', { Raft: 'Logs' }],
     ['## Actions\n\n### Ana\n\nRead', {}],
     ['## Raft\n\nLogs\n\n## Next steps\n\n- Read\n\n## To-dos:\n\n- Buy', { Raft: 'Logs' }],
     ['Only words.', {}],
+    ['## Raft\n\n5 votes, 10 minutes\n\n- Terms.\n- Takeaway: Logs\n- [x] Read', { Raft: 'Logs · Terms. Read' }],
+    ['## Raft\n\nTerms\nDecision: Use it\n\n### Links\n\n- Paper', { Raft: 'Terms · Use it · Paper' }],
+    ['## Raft\n\nWarning: slow\n\n### Elections\n\nRare', { Raft: 'Warning: slow · Elections · Rare' }],
   ])('are found in %j', (markdown, expected) => {
     expect(Object.fromEntries(sections(markdown).map(({ title, text }) => [title, text]))).toEqual(expected)
   })

@@ -1,0 +1,80 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { NotesList } from '#components/notes/notes-list.tsx'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { getLatestMeetings, getPublishedNotesList } from '#lib/notes/queries-list'
+import { asText, exported } from '#tests/support/community'
+import { anEvent } from '#tests/support/factories'
+import { notesOn } from '#tests/support/mentions'
+import { statementsOf } from '#tests/support/statements'
+
+const raft = '## Raft\n\n- Terms\n\n### Takeaways\n\n- Keep a log.\n- Second\n\n## Paxos\n\n## Key takeaways\n\n- All'
+
+function withoutNotesOn(date: string, change: object = {}) {
+  const [startsAt, endsAt] = [new Date(`${date}T18:00Z`), new Date(`${date}T19:00Z`)]
+  return anEvent({ slug: date, title: `Tea of ${date}`, date, startsAt, endsAt, ...change })
+}
+
+async function shownPage(page: number): Promise<string> {
+  const { meetings } = await getPublishedNotesList(visitor, page)
+  return renderToStaticMarkup(createElement(NotesList, { meetings }))
+}
+
+const wordsOf = (html: string) => html.split(/<[^>]*>/).flatMap((text) => text.trim() || [])
+
+it('shows the latest three notes with their first takeaways, and a row for each other past event', async () => {
+  await withoutNotesOn('2024-06-01')
+  await notesOn('2024-05-01', raft)
+  await notesOn('2024-04-01', 'Only words.')
+  await notesOn('2024-03-01', '## Clocks\n\nTakeaway: They drift.')
+  await notesOn('2024-02-01', raft)
+  await withoutNotesOn('2023-12-01', { status: 'cancelled' })
+  await notesOn('2023-11-01', 'Older words.')
+  await withoutNotesOn('2023-10-01', { status: 'draft' })
+  await anEvent()
+  await db().notes.updateMany({ data: { came: 14 } })
+
+  const html = await shownPage(1)
+  expect(wordsOf(html)).toEqual([
+    ...['Tea of 2024-06-01', 'June 1, 2024'],
+    ...['Chat of 2024-05-01', 'May 1, 2024', '· 14 came', 'Raft', 'Keep a log.', 'Paxos'],
+    ...['Chat of 2024-04-01', 'April 1, 2024', '· 14 came', 'Only words.'],
+    ...['Chat of 2024-03-01', 'March 1, 2024', '· 14 came', 'Clocks', 'They drift.'],
+    ...['Earlier in 2024', 'Chat of 2024-02-01', 'Feb 1', 'Raft', 'Paxos'],
+    ...['2023', 'Tea of 2023-12-01', 'Dec 1', 'Canceled', 'Chat of 2023-11-01', 'Nov 1', 'Older words.'],
+  ])
+  for (const href of ['/events/2024-06-01', '/notes/2024-05-01', '/notes/2024-05-01#s-raft', '/notes/2024-02-01'])
+    expect(html).toContain(`href="${href}"`)
+})
+
+it('has pages of thirty, with two queries for each', async () => {
+  for (let year = 2024; year > 1990; year--) await notesOn(`${year}-01-01`, year % 2 ? raft : 'Only words.')
+
+  const [first, second] = [await getPublishedNotesList(visitor, 1), await getPublishedNotesList(visitor, 2)]
+  expect([first.meetings.length, first.hasOlder, second.meetings.length, second.hasOlder]).toEqual([30, true, 4, false])
+  expect(wordsOf(await shownPage(2)).slice(0, 4)).toEqual(['1994', 'Chat of 1994-01-01', 'Jan 1', 'Only words.'])
+  expect(await statementsOf(() => getPublishedNotesList(visitor, 1))).toBe(2)
+})
+
+it('gives other pages the latest notes and the events held since, or else the last few events', async () => {
+  const latest = async () => (await getLatestMeetings(visitor)).map(({ slug }) => slug)
+  await notesOn('2024-01-01', raft)
+  await notesOn('2024-02-01', raft)
+  await withoutNotesOn('2024-03-01', { status: 'cancelled' })
+  await withoutNotesOn('2024-04-01')
+  expect(await latest()).toEqual(['2024-04-01', '2024-02-01'])
+
+  for (const month of ['05', '06', '07']) await withoutNotesOn(`2024-${month}-01`)
+  expect(await latest()).toEqual(['2024-07-01', '2024-06-01', '2024-05-01', '2024-04-01'])
+})
+
+it('has the same topics and takeaways in the static site', async () => {
+  for (const month of ['04', '03', '02', '01']) await notesOn(`2024-${month}-01`, raft)
+
+  const files = asText(await exported())
+  expect(files['public/events.md']).toMatch(/2024-04-01.*\n {2}- Raft — Keep a log\.\n {2}- Paxos\n/)
+  expect(files['public/events.md']).toMatch(/2024-01-01.*: Raft · Paxos\n/)
+  expect(files['public/events.html']?.match(/Keep a log/g)).toHaveLength(3)
+})
