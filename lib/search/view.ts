@@ -47,11 +47,10 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
   return [...new Set(items.map((item) => replacementOf(item) ?? item))]
 }
 
-/** If the results have both an event that leads to its notes and those notes, keeps only the better of the two. */
+/** If the results have both an event's notes and the event, which leads to them, keeps the notes at the better position. */
 export function withoutDuplicateMeetings(items: readonly FoundItem[]): FoundItem[] {
-  const opensNotes = ({ kind, leadsToNotes }: FoundItem) => kind === 'notes' || leadsToNotes
-  const firstOfMeeting = (item: FoundItem) => items.find((one) => opensNotes(one) && one.eventSlug === item.eventSlug)
-  return items.filter((item) => !opensNotes(item) || firstOfMeeting(item) === item)
+  const notesOf = ({ eventSlug }: FoundItem) => items.find((one) => one.kind === 'notes' && one.eventSlug === eventSlug)
+  return [...new Set(items.map((item) => (item.leadsToNotes ? (notesOf(item) ?? item) : item)))]
 }
 
 export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {

@@ -25,7 +25,7 @@ test('a phone has search in the header, and a popular topic leads to search', as
   await expect(page.getByRole('banner').getByRole('link', { name: 'Search' })).toBeInViewport({ ratio: 1 })
 
   const topic = page.locator('aside .sticky-note').first()
-  const title = await topic.innerText()
+  const title = String(await topic.textContent())
   await topic.getByRole('link').click()
   await expect(page.getByRole('searchbox')).toHaveValue(title)
 })

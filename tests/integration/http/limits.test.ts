@@ -21,6 +21,7 @@ afterAll(() => void vi.resetModules())
 
 const asking = vi.hoisted(() => ({ cookie: '' }))
 vi.mock('next/headers', () => ({ headers: async () => new Headers(asking), cookies: async () => new Map() }))
+vi.mock('next/cache', () => ({ refresh: () => undefined }))
 
 beforeEach(() => {
   asking.cookie = ''
