@@ -20,6 +20,8 @@ export type FoundItem = {
   eventIsPublic: boolean | null
   /** For an event: whether its address leads to its notes. */
   leadsToNotes: boolean
+  /** Whether the excerpt is the beginning of the text, wherever its first match is. */
+  showsBeginning: boolean
   score: number
   /** The search words that this item lacks, if it is a partial match. */
   missing: string[]
@@ -54,7 +56,9 @@ export function withoutDuplicateMeetings(items: readonly FoundItem[]): FoundItem
 }
 
 export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
-  const { kind, id, title, eventTitle, label, mentioned, missing } = item
+  const { kind, id, title, eventTitle, label, mentioned, missing, body } = item
+  const excerptAt = item.showsBeginning ? 0 : (matchesIn(body)[0]?.index ?? 0)
+
   return {
     kind: kind === 'about' ? 'page' : kind,
     id,
@@ -65,7 +69,7 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
     date: item.date,
     mentioned,
     draft: !item.public || (kind !== 'event' && item.eventIsPublic === false),
-    excerpt: markMatches(excerptAround(item.body, matchesIn), matchesIn),
+    excerpt: markMatches(excerptAround(body, excerptAt), matchesIn),
     missing,
   }
 }
@@ -95,8 +99,7 @@ function searchResultHrefOf(
   }
 }
 
-function excerptAround(text: string, matchesIn: Matcher): string {
-  const first = matchesIn(text)[0]?.index ?? 0
+function excerptAround(text: string, first: number): string {
   const space = text.indexOf(' ', first - charsBeforeMatch)
   const start = first <= charsBeforeMatch ? 0 : space >= 0 && space < first ? space + 1 : first
   const end = start + excerptLength

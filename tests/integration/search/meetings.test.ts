@@ -42,6 +42,10 @@ it('starts an excerpt with the takeaway, and leaves out labels', async () => {
   await rewrite(event, `## Storms\n\n- ${'Long ago. '.repeat(40)}Retries pile up.\n\n${sections}`)
   expect(await excerpts('retries')).toEqual([expect.stringMatching(/^Retry in one layer\./)])
 
+  await rewrite(event, `## Storms\n\n- ${'Long ago. '.repeat(40)}Storms build up.\n\n${sections}`)
+  expect(await excerpts('storms')).toEqual([expect.stringMatching(/^Retry in one layer\./)])
+  expect(await excerpts('storms build')).toEqual([expect.stringMatching(/^… .*Storms build up/)])
+
   await rewrite(event, `Hello.\n\n${sections}`)
   expect(await excerpts('layer')).toEqual(['Hello. Retry in one layer. Count them'])
 })
