@@ -232,8 +232,11 @@ const textOfTopics = Prisma.sql`CASE WHEN s."kind" = 'notes' THEN (
   SELECT string_agg(concat_ws(' — ', t."title", nullif(t."body", '')), ' · ' ORDER BY n."position")
     FROM "SearchItem" t JOIN "NotesTopic" n ON n."id" = t."id" WHERE t."kind" = 'topic' AND t."ownerId" = s."ownerId") END`
 
-/** SQL: whether row `s` is a topic of notes whose title has all searched words. Its excerpt can then be its takeaway. */
-const isDiscussionOfAllSql = (starts: readonly string[]) => Prisma.sql`(s."kind" = 'topic' AND s."address" IS NOT NULL
+/** SQL: whether row `s` is a topic of published notes. The topics of boards have no address. */
+const isDiscussion = Prisma.sql`(s."kind" = 'topic' AND s."address" IS NOT NULL)`
+
+/** SQL: whether row `s` is a discussion whose title has all searched words. Its excerpt can then be its takeaway. */
+const isDiscussionOfAllSql = (starts: readonly string[]) => Prisma.sql`(${isDiscussion}
   AND NOT EXISTS (SELECT FROM unnest(${starts}::text[]) start WHERE strpos(lower(' ' || s."title"), start) = 0))`
 
 /** SQL: the part of row `s`'s text around its first match. Notes prefer the text of their topics. */
@@ -305,10 +308,10 @@ export function matchCountSql(query: Query, who: Searcher, compiled: string): Pr
 }
 
 /**
- * SQL: events and the topics of boards only announce a subject, so they count less than what was said about it. The
- * weight is below a half, because `ts_rank` counts a word as typed ("retries") twice as much as another form ("retry").
+ * SQL: what was said about a subject counts more than an event or a proposed topic that names it. The weight is over 2,
+ * because `ts_rank` counts a word as typed ("retries") twice as much as another form of it ("retry").
  */
-const weightOfKind = Prisma.sql`CASE WHEN s."kind" = 'event' OR s."kind" = 'topic' AND s."address" IS NULL THEN 0.45 ELSE 1 END`
+const weightOfKind = Prisma.sql`CASE WHEN ${isDiscussion} THEN 2.1 ELSE 1 END`
 
 async function findByCompiledQuery(
   tx: Tx,

@@ -36,7 +36,7 @@ test('someone new signs in with another account, and is the same person the next
   await page.goto('/settings')
   await choose(page, 'Ada')
   await expect(page).toHaveURL(/\/settings$/)
-  await expect(page.getByLabel('Name')).toHaveValue('Ada')
+  await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada')
 })
 
 test.describe('without JavaScript', () => {

@@ -21,7 +21,7 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   await page.getByLabel('Your name').fill('Ada')
   await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(page).toHaveURL(/\/settings/)
-  await expect(page.getByLabel('Name')).toHaveValue('Ada')
+  await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada')
 
   // The code works only in the browser that requested it; the link in the next mail works in another one, once.
   await page.context().clearCookies()
@@ -34,7 +34,7 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   await expect(page.getByText(`with ${email}`)).toBeVisible()
   await page.getByRole('button', { name: 'Sign in on this device' }).click()
   await page.goto('/settings')
-  await expect(page.getByLabel('Name')).toHaveValue('Ada')
+  await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada')
   await page.getByText('Your devices').click()
   await page.getByRole('button', { name: 'Sign out of all devices' }).click()
   await page.getByRole('alertdialog').getByRole('button', { name: 'Sign out' }).click()

@@ -25,7 +25,8 @@ export async function refuse(page: Page, address: string, words: Record<string, 
   await page.evaluate(() => {
     for (const form of document.querySelectorAll('form')) form.noValidate = true
   })
-  for (const [label, text] of Object.entries(words)) await page.getByLabel(label).first().fill(text)
+  for (const [label, text] of Object.entries(words))
+    await page.getByLabel(label).and(page.locator('input, textarea')).first().fill(text)
   await page.locator('main form :is(.button-primary, .button-danger)').first().click()
   await page.locator('[aria-invalid="true"], main [role="alert"]').first().waitFor()
 }

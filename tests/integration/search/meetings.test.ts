@@ -5,7 +5,7 @@ import { searchSite } from '#lib/search/queries'
 import { accepted, aTopic } from '#tests/support/board'
 import { aMeeting } from '#tests/support/closed-meeting'
 import { anEvent } from '#tests/support/factories'
-import { notesOn, rewrite } from '#tests/support/mentions'
+import { aPaper, notesOn, rewrite } from '#tests/support/mentions'
 
 const find = async (typed: string) => accepted(await searchSite(visitor, typed)).results
 const hrefs = async (typed: string) => (await find(typed)).map(({ href }) => href)
@@ -48,6 +48,12 @@ it('starts an excerpt with the takeaway, and leaves out labels', async () => {
 
   await rewrite(event, `Hello.\n\n${sections}`)
   expect(await excerpts('layer')).toEqual(['Hello. Retry in one layer. Count them'])
+})
+
+it('ranks an event with the very word in its title above a resource with another form of it', async () => {
+  await anEvent({ title: 'Searched' })
+  await aPaper('In search of consensus')
+  expect((await find('searched')).map(({ kind }) => kind)).toEqual(['event', 'resource'])
 })
 
 it('ranks a discussion above a proposed topic and an event, and can find discussions alone', async () => {
