@@ -99,7 +99,7 @@ function SiteLogoAndName({ name, logoUrl }: { name: string; logoUrl: string | nu
       prefetch={false}
       className="relative flex min-h-11 min-w-0 items-center gap-2 text-ink no-underline sm:gap-3"
     >
-      <CommunityLogo url={logoUrl} className="h-9 max-[26rem]:max-w-[24vw]" />
+      <CommunityLogo url={logoUrl} className="h-9" />
       <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">
         {name}
       </span>
