@@ -33,7 +33,9 @@ it('renders all stored texts again, with the search index and the topics of note
   ])
   expect(await db().entry.findMany()).toMatchObject([renderArticleOrThrow(markdown)])
   expect(await db().notesTopic.findMany()).toMatchObject([{ title: 'List<String>' }])
-  expect(await db().searchItem.count({ where: { body: { contains: 'String' } } })).toBe(3)
+  expect(await db().searchItem.count({ where: { body: { contains: 'String' } } })).toBe(2)
+  // The headings of notes are among their names, not in their text for excerpts.
+  expect(await db().searchItem.count({ where: { kind: 'notes', names: { contains: 'string' } } })).toBe(1)
 })
 
 it.each([
