@@ -109,6 +109,11 @@ export function formatDayBeside(day: string, besideDay: string): string {
   return (isSameYear ? formatMonthAndDay : formatDate)(new Date(`${day}T12:00:00Z`), 'UTC')
 }
 
+/** Formats a date as "Dec 10". */
+export function formatShortMonthAndDay(at: Date, timeZone: string): string {
+  return cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at)
+}
+
 /** Formats a date as "April 2026". */
 export function formatMonth(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)

@@ -18,6 +18,10 @@ export type FoundItem = {
   eventSlug: string | null
   eventTitle: string | null
   eventIsPublic: boolean | null
+  /** For an event: whether its address leads to its notes. */
+  leadsToNotes: boolean
+  /** Whether the excerpt is the beginning of the text, wherever its first match is. */
+  showsBeginning: boolean
   score: number
   /** The search words that this item lacks, if it is a partial match. */
   missing: string[]
@@ -45,8 +49,16 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
   return [...new Set(items.map((item) => replacementOf(item) ?? item))]
 }
 
+/** If the results have both an event's notes and the event, which leads to them, keeps the notes at the better position. */
+export function withoutDuplicateMeetings(items: readonly FoundItem[]): FoundItem[] {
+  const notesOf = ({ eventSlug }: FoundItem) => items.find((one) => one.kind === 'notes' && one.eventSlug === eventSlug)
+  return [...new Set(items.map((item) => (item.leadsToNotes ? (notesOf(item) ?? item) : item)))]
+}
+
 export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
-  const { kind, id, title, eventTitle, label, mentioned, missing } = item
+  const { kind, id, title, eventTitle, label, mentioned, missing, body } = item
+  const excerptAt = item.showsBeginning ? 0 : (matchesIn(body)[0]?.index ?? 0)
+
   return {
     kind: kind === 'about' ? 'page' : kind,
     id,
@@ -57,19 +69,19 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
     date: item.date,
     mentioned,
     draft: !item.public || (kind !== 'event' && item.eventIsPublic === false),
-    excerpt: markMatches(excerptAround(item.body, matchesIn), matchesIn),
+    excerpt: markMatches(excerptAround(body, excerptAt), matchesIn),
     missing,
   }
 }
 
 function searchResultHrefOf(
-  { kind, id, label, title, address, eventSlug }: FoundItem,
+  { kind, id, label, title, address, eventSlug, leadsToNotes }: FoundItem,
   forOrganizer: boolean,
 ): string | null {
   const event = eventSlug ?? ''
   switch (kind) {
     case 'event':
-      return paths.event(event)
+      return leadsToNotes ? paths.notes(event) : paths.event(event)
     case 'topic':
       if (address === null) return paths.boardTopic(event, id)
       // Right after an upgrade, a notes topic's slug (`address`) is still empty, so link to the notes instead.
@@ -87,8 +99,7 @@ function searchResultHrefOf(
   }
 }
 
-function excerptAround(text: string, matchesIn: Matcher): string {
-  const first = matchesIn(text)[0]?.index ?? 0
+function excerptAround(text: string, first: number): string {
   const space = text.indexOf(' ', first - charsBeforeMatch)
   const start = first <= charsBeforeMatch ? 0 : space >= 0 && space < first ? space + 1 : first
   const end = start + excerptLength
@@ -107,6 +118,9 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
   return at < text.length ? [...parts, { text: text.slice(at), match: false }] : parts
 }
 
+/** How the words with a stem begin. A final i is dropped, because they may have a y there: "queri" is the stem of "query". */
+export const wordStartOf = (stem: string): string => (stem.length > 3 ? stem.replace(/i$/, '') : stem)
+
 /**
  * Returns a function that finds a search's words in a text, for highlighting.
  * @param stems - the searched words as the English dictionary stems them: "consist" for "consistency"
@@ -118,8 +132,7 @@ export function createHighlightMatcher(
   needles: readonly string[] = [],
   initials: readonly string[] = [],
 ): Matcher {
-  // Drop a stem's final i, because the word may have a y there: "queri" is the stem of "query".
-  const starts = stems.map((stem) => (stem.length > 3 ? stem.replace(/i$/, '') : stem))
+  const starts = stems.map(wordStartOf)
   const isMatch = (folded: string) =>
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
   const isWithin = (folded: string) =>

@@ -6,7 +6,7 @@ import { prepared } from '#lib/db/prepared-statements'
 import { type TakeawayWithTopic, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
 import type { PictureView } from '#lib/site/pictures/rules'
 
-// Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
+// What an upcoming event shows of the last one's notes. Drafts are never included, not even for organizers.
 
 export type Highlights = {
   slug: string
@@ -31,18 +31,4 @@ export async function getPreviousEventHighlights(_actor: Actor, eventId: string)
   if (!row) return null
   const { tree, ...event } = row
   return { ...event, takeaways: takeawaysWithTopicsOf(tree, maxTakeaways) }
-}
-
-/** What the card of a past event shows of its notes: the first photo, the first topic, and the number of topics. */
-export type Teaser = { photo: PictureView | null; topic: string | null; topics: number }
-
-/** Teasers by event id. Events without published notes are left out. */
-export async function getNotesTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
-  if (events.length === 0) return new Map()
-  const rows = await db().$queryRaw<(Teaser & { id: string })[]>`
-    SELECT e."id", n."photos" -> 0 AS "photo",
-      (SELECT t."title" FROM "NotesTopic" t WHERE t."eventId" = e."id" ORDER BY t."position" LIMIT 1) AS "topic",
-      (SELECT count(*)::int FROM "NotesTopic" t WHERE t."eventId" = e."id") AS "topics"
-      FROM ${published} WHERE e."id" = ANY(${events.map(({ id }) => id)}::uuid[])`
-  return new Map(rows.map(({ id, ...teaser }) => [id, teaser]))
 }

@@ -21,6 +21,7 @@ afterAll(() => void vi.resetModules())
 
 const asking = vi.hoisted(() => ({ cookie: '' }))
 vi.mock('next/headers', () => ({ headers: async () => new Headers(asking), cookies: async () => new Map() }))
+vi.mock('next/cache', () => ({ refresh: () => undefined }))
 
 beforeEach(() => {
   asking.cookie = ''
@@ -111,7 +112,7 @@ it('never prevents people from ending their sessions', async () => {
   await as(ana)
   await leadsTo(saveSeat(formOf({ eventId, slug })))
   await spend('act')
-  expect(await leadsTo(endTheOthers())).toBe('/settings')
+  expect(await leadsTo(endTheOthers())).toBe('/settings#devices')
   expect(await db().session.findUnique({ where: { id: stolen.id } })).toBeNull()
 })
 
