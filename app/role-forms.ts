@@ -1,7 +1,6 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
@@ -9,6 +8,7 @@ import { eventRole } from '#lib/events/roles/schema'
 import type { Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
 import { id } from '#lib/text'
+import { runForm } from './run-form.ts'
 
 // The buttons of an event's roles, which are on its page and on that of its notes.
 

@@ -4,7 +4,6 @@ import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { type TakeawayWithTopic, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
-import type { PictureView } from '#lib/site/pictures/rules'
 
 // What an upcoming event shows of the last one's notes. Drafts are never included, not even for organizers.
 

@@ -105,15 +105,8 @@ describe('while people meet', () => {
 describe('after the event', () => {
   const past = { past: true, over: true }
 
-  it('leads to the notes', () => {
-    expect(stateOf({ ...past, event: { ...event, hasNotes: true } })).toMatchObject({
-      leadsToNotes: true,
-      cardComesLast: true,
-    })
-  })
-
-  it('has no shortcut without notes, and starts with the summary', () => {
-    expect(stateOf(past)).toMatchObject({ shortcut: null, leadsToNotes: false, summaryComesFirst: true })
+  it('has no shortcut, and starts with the summary', () => {
+    expect(stateOf(past)).toMatchObject({ shortcut: null, summaryComesFirst: true })
   })
 })
 
