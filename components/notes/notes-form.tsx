@@ -72,7 +72,7 @@ export function NotesForm({
   const isPublished = notes.status === 'published'
   const [marksNames, setMarksNames] = useState(false)
   const link = { optional: true, inputMode: 'url', placeholder: 'https://', autoComplete: 'off' } as const
-  const renderPreview: RenderText = (tree) => <RenderedEventNotes tree={tree} hadBoard={board === 'closed'} />
+  const renderPreview: RenderText = (tree) => <RenderedEventNotes tree={tree} hadClosingRound={board === 'closed'} />
   // Not translated: a key in the browser’s storage.
   const draftName = `notes ${eventId}`
   return (

@@ -25,7 +25,7 @@ export function NotesList({ meetings }: ListProps): ReactNode {
     <>
       {latest.length > 0 ? <LatestMeetings meetings={latest} heading="h2" /> : null}
       {[...Map.groupBy(older, ({ year }) => year)].map(([year, ofYear]) => (
-        <section key={year} className="archive-year">
+        <section key={year} className="notes-list-year">
           <h2>{year === yearAbove ? t('Earlier in {year}', { year }) : year}</h2>
           <ul>
             {ofYear.map((meeting) => (
@@ -56,7 +56,7 @@ export function PastEventsSection({ meetings }: ListProps): ReactNode {
 
 function LatestMeetings({ meetings, heading }: ListProps & { heading: Heading }): ReactNode {
   return (
-    <ul className="archive-latest">
+    <ul className="notes-list-latest">
       {meetings.map((meeting) =>
         meeting.details ? (
           <MeetingInFull key={meeting.id} meeting={meeting} details={meeting.details} heading={heading} />
@@ -79,8 +79,8 @@ function MeetingInFull({ meeting, details, heading }: MeetingProps & { details: 
   const { came, photo, covered } = details
 
   return (
-    <li className="archive-meeting">
-      <div className="archive-meeting-head">
+    <li className="notes-list-meeting">
+      <div className="notes-list-meeting-head">
         <EventCover event={covered} photo={photo} shape="card" simple lazy />
         <div>
           <MeetingTitle meeting={meeting} heading={heading} />
@@ -94,7 +94,7 @@ function MeetingInFull({ meeting, details, heading }: MeetingProps & { details: 
       {meeting.topics.length > 0 ? (
         <TopicsWithTakeaways meeting={meeting} />
       ) : (
-        <p dir={directionOf(meeting.excerpt)} className="archive-quote">
+        <p dir={directionOf(meeting.excerpt)} className="notes-list-quote">
           {meeting.excerpt}
         </p>
       )}
@@ -104,7 +104,7 @@ function MeetingInFull({ meeting, details, heading }: MeetingProps & { details: 
 
 function MeetingTitle({ meeting: { slug, title, hasNotes }, heading: Title }: MeetingProps): ReactNode {
   return (
-    <Title dir={directionOf(title)} className="archive-title">
+    <Title dir={directionOf(title)} className="notes-list-title">
       <TextLink href={hasNotes ? paths.notes(slug) : paths.event(slug)} className="card-link static">
         {title}
       </TextLink>
@@ -116,14 +116,14 @@ function TopicsWithTakeaways({ meeting: { slug, topics } }: { meeting: ListedMee
   const shown = topics.length > maxShownTopics ? topics.slice(0, maxShownTopics - 1) : topics
 
   return (
-    <ul className="archive-topics">
+    <ul className="notes-list-topics">
       {shown.map((topic) => (
         <li key={topic.slug} dir={directionOf(topic.title)}>
           <TextLink href={`${paths.notes(slug)}#${topicAnchorOf(topic.slug)}`} className="card-link static">
             {cutAtWord(topic.title, maxTopicLength)}
           </TextLink>
           {topic.takeaway ? (
-            <p dir={directionOf(topic.takeaway)} className="archive-quote">
+            <p dir={directionOf(topic.takeaway)} className="notes-list-quote">
               {topic.takeaway}
             </p>
           ) : null}
@@ -140,7 +140,7 @@ function MeetingRow({ meeting, day, heading }: MeetingProps & { day: string }): 
   const { startsAt, status, topics, excerpt } = meeting
 
   return (
-    <li className="archive-row">
+    <li className="notes-list-row">
       <div>
         <MeetingTitle meeting={meeting} heading={heading} />
         <time dateTime={startsAt.toISOString()} className="fact text-muted">
@@ -151,7 +151,7 @@ function MeetingRow({ meeting, day, heading }: MeetingProps & { day: string }): 
         <DraftOrCanceledBadge status={status} />
         {excerpt ? <bdi>{excerpt}</bdi> : null}
         {topics.slice(0, maxShownTopics).map(({ slug, title }) => (
-          <span key={slug} className="archive-row-topic">
+          <span key={slug} className="notes-list-row-topic">
             <bdi>{cutAtWord(title, maxTopicLength)}</bdi>{' '}
           </span>
         ))}

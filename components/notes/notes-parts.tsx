@@ -16,7 +16,7 @@ type Props = {
   shift: number
   /** The heading level of labels such as "Decided". */
   labelLevel: number
-  hadBoard?: boolean
+  hadClosingRound?: boolean
 }
 
 /** The content of a topic, or the text between topics. */
@@ -25,13 +25,18 @@ export function NotesParts({ parts, ...rest }: Props): ReactNode {
   return shownPartsOf(parts).map((part, at) => <Part key={at} part={part} {...rest} />)
 }
 
-function Part({ part, shift, labelLevel, hadBoard = false }: Omit<Props, 'parts'> & { part: ShownPart }): ReactNode {
+function Part({
+  part,
+  shift,
+  labelLevel,
+  hadClosingRound = false,
+}: Omit<Props, 'parts'> & { part: ShownPart }): ReactNode {
   const { kind, blocks, anchors } = part
-  const label = labelOfPart(part, hadBoard)
+  const label = labelOfPart(part, hadClosingRound)
   const text = <Markdown tree={rootOf(blocks)} shift={shift} components={{ a: NotesLink }} className="entry" />
   if (!label) return <div className={`notes-${kind}`}>{text}</div>
 
-  const isTakeaway = kind === 'takeaways' || (kind === 'closing' && !hadBoard)
+  const isTakeaway = kind === 'takeaways' || (kind === 'closing' && !hadClosingRound)
 
   return (
     <LabeledPart

@@ -1,31 +1,21 @@
-import { Search } from 'lucide'
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
-import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
+import { SearchPill } from '#components/search/search-pill.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
-import { t, tIn } from '#lib/translation/t'
+import { maxQueryLength } from '#lib/text-length'
+import { t } from '#lib/translation/t'
 
-/** Searches the topics of published notes. A plain form, which works without JavaScript. */
+/** Searches the topics of published notes. */
 export function NotesSearch(): ReactNode {
   return (
-    <search className="archive-search">
-      <form method="get" action={paths.search()}>
-        <LimitedTextInput
-          scope="notes"
-          name="q"
-          type="search"
-          label={<span className="sr-only">{t('Search the notes')}</span>}
-          placeholder={t('What did we say about…')}
-          defaultValue=""
-          limit={maxQueryLength}
-          tooLong={searchTooLongMessage()}
-        />
-        <input type="hidden" name="kind" value="discussion" />
-        <button type="submit" aria-label={tIn('verb', 'Search')}>
-          <Icon of={Search} />
-        </button>
-      </form>
-    </search>
+    <SearchPill
+      action={paths.search()}
+      scope="notes"
+      label={t('Search the notes')}
+      placeholder={t('What did we say about…')}
+      limit={maxQueryLength}
+      className="notes-list-search"
+    >
+      <input type="hidden" name="kind" value="discussion" />
+    </SearchPill>
   )
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDayBeside } from '#lib/date-format'
-import { type Discussion, discussionPathOf, type OtherDiscussions } from '#lib/notes/topics/view-other-discussions'
+import { discussionPathOf, type OtherDiscussion, type OtherDiscussions } from '#lib/notes/topics/view-other-discussions'
 import { tIn } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import { LabeledPart } from './notes-parts.tsx'
@@ -27,7 +27,7 @@ export function OtherDiscussionRows({ title, others, labelLevel }: Props): React
   )
 }
 
-function sentenceAbout(discussion: Discussion, besideDay: string): ReactNode {
+function sentenceAbout(discussion: OtherDiscussion, besideDay: string): ReactNode {
   const values = {
     link: <TextLink href={discussionPathOf(discussion)} />,
     day: formatDayBeside(discussion.day, besideDay),

@@ -13,20 +13,20 @@ const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
 type Props = {
   tree: Root
-  /** Whether the event had a board, and so a closing round. */
-  hadBoard: boolean
+  /** True once the event's board is closed. */
+  hadClosingRound: boolean
   others?: OtherDiscussions | undefined
 }
 
 /** An event's notes as readers get them, on their page and in the editor's preview. */
-export function RenderedEventNotes({ tree, hadBoard, others }: Props): ReactNode {
+export function RenderedEventNotes({ tree, hadClosingRound, others }: Props): ReactNode {
   const shift = headingShiftOf(tree)
 
   return (
     <div className="notes">
       {notesOutlineOf(tree).map((chapter, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: chapters have no identity but their position
-        <NotesChapter key={at} chapter={chapter} shift={shift} hadBoard={hadBoard} others={others} />
+        <NotesChapter key={at} chapter={chapter} shift={shift} hadClosingRound={hadClosingRound} others={others} />
       ))}
     </div>
   )
@@ -49,11 +49,16 @@ export function RenderedTopicNotes({ tree }: { tree: Root }): ReactNode {
 
 type ChapterProps = Omit<Props, 'tree'> & { chapter: Chapter; shift: number }
 
-function NotesChapter({ chapter: { topic, parts }, shift, hadBoard, others }: ChapterProps): ReactNode {
+function NotesChapter({ chapter: { topic, parts }, shift, hadClosingRound, others }: ChapterProps): ReactNode {
   if (!topic)
     return (
       <div className="notes-chapter notes-between">
-        <NotesParts parts={withLinksToLater(parts, others)} shift={shift} labelLevel={2} hadBoard={hadBoard} />
+        <NotesParts
+          parts={withLinksToLater(parts, others)}
+          shift={shift}
+          labelLevel={2}
+          hadClosingRound={hadClosingRound}
+        />
       </div>
     )
 

@@ -1,9 +1,6 @@
-import { Search } from 'lucide'
 import type { ReactNode } from 'react'
-import { Icon } from '#components/ui/icon.tsx'
-import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
+import { SearchPill } from '#components/search/search-pill.tsx'
 import { paths } from '#lib/paths'
-import { searchTooLongMessage } from '#lib/text-length'
 import { t } from '#lib/translation/t'
 import { KeptFilters } from './library-kept-filters.tsx'
 
@@ -25,25 +22,19 @@ export function LibrarySearchField({ typed, count, problem, unsearched }: Props)
     count === null
       ? t('Search, or paste a link')
       : t('Search {count, plural, one {# entry} other {# entries}}, or paste a link', { count })
+
   return (
-    <search className="library-search">
-      <form method="get" action={paths.resources()}>
-        <KeptFilters from={unsearched} />
-        <LimitedTextInput
-          scope="filter"
-          name="q"
-          type="search"
-          label={t('Search the library')}
-          placeholder={placeholder}
-          defaultValue={typed}
-          limit={longestPaste}
-          tooLong={searchTooLongMessage()}
-          errors={problem ? [problem] : undefined}
-        />
-        <button type="submit" aria-label={t('Find')}>
-          <Icon of={Search} size={18} />
-        </button>
-      </form>
-    </search>
+    <SearchPill
+      action={paths.resources()}
+      scope="filter"
+      label={t('Search the library')}
+      placeholder={placeholder}
+      typed={typed}
+      limit={longestPaste}
+      errors={problem ? [problem] : undefined}
+      className="library-search"
+    >
+      <KeptFilters from={unsearched} />
+    </SearchPill>
   )
 }

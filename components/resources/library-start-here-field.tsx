@@ -13,7 +13,7 @@ export function StartHereField({ defaultValue, ...field }: Props): ReactNode {
         {...field}
         defaultChecked={defaultValue === 'on'}
         label={t('Show under “Start here”')}
-        hint={t('Up to three entries open the library.')}
+        hint={t('Up to three entries are shown first in the library.')}
       />
     </>
   )

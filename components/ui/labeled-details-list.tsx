@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-type Props = { items: readonly { label: string; value: ReactNode }[]; className?: string }
+export type DetailRow = { label: string; value: ReactNode }
+
+type Props = { items: readonly DetailRow[]; className?: string }
 
 export function LabeledDetailsList({ items, className }: Props): ReactNode {
   return (

@@ -11,7 +11,7 @@ const maxLinesRead = 200
 const maxShown = 30
 
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
-export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<UrlFromNote[]>> {
+export async function getNewUrlsFromBoards(actor: Actor): Promise<Result<UrlFromNote[]>> {
   const lines = await readLinesWithUrls(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => urlsOfLine({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)

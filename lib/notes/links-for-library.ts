@@ -1,8 +1,9 @@
 import type { Actor } from '#lib/auth/actor'
-import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
+import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { db, transaction } from '#lib/db/client'
 import { asWebUrl } from '#lib/markdown/urls'
 import { namesIn } from '#lib/notes/text/rules-find-person-names'
+import { filterTextsContainedIn } from '#lib/notes/text/rules-text-matching'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
@@ -19,7 +20,7 @@ export async function countLinksToReview(actor: Actor): Promise<number> {
   const [stored, ofNotes, ofBoards] = await Promise.all([
     countWaitingSuggestions(actor),
     getSuggestedLinksOfNotes(actor),
-    getNewUrlsFromNotes(actor),
+    getNewUrlsFromBoards(actor),
   ])
   return stored + ofNotes.length + (ofBoards.ok ? ofBoards.value.length : 0)
 }
@@ -64,10 +65,15 @@ async function describeLinks(actor: Actor, slug: string, links: readonly LinkNot
 
   const hidden = await readModeratorHiddenTexts(db(), meeting.event.id)
   const mayCopy = (text: string) =>
-    namesIn(text, privacy.names).length === 0 && !hidden.some((words) => text.includes(words))
+    namesIn(text, privacy.names).length === 0 && filterTextsContainedIn(text, hidden).length === 0
+
+  // Of a long line, `said` is only the beginning, and its last word may be cut.
+  const beginsHiddenLine = (said: string) =>
+    hidden.some((line) => filterTextsContainedIn(line, [said.replace(/\S*$/, '')]).length > 0)
 
   return links.map((link) => {
     const { title, line } = describeLink(link)
-    return { ...link, title: mayCopy(title) ? title : '', line: mayCopy(link.said) ? line : '' }
+    const mayCopyLine = mayCopy(link.said) && !beginsHiddenLine(link.said)
+    return { ...link, title: mayCopy(title) ? title : '', line: mayCopyLine ? line : '' }
   })
 }

@@ -20,7 +20,7 @@ import {
 // The list of notes. Drafts are never included, not even for organizers.
 
 /** A page of past meetings, with or without notes. The first page has the latest in full. */
-export async function getPublishedNotesList(_actor: Actor, page: number): Promise<MeetingsPage> {
+export async function getPastMeetingsPage(_actor: Actor, page: number): Promise<MeetingsPage> {
   const rows = await listMeetingRows(db(), { skip: (page - 1) * meetingsPerPage, take: meetingsPerPage + 1 })
   const meetings = await withNotes(db(), rows.slice(0, meetingsPerPage), page === 1 ? meetingsInFull : 0)
   return { meetings, hasOlder: rows.length > meetingsPerPage }
@@ -28,7 +28,7 @@ export async function getPublishedNotesList(_actor: Actor, page: number): Promis
 
 /** The latest meeting with notes in full, after any newer ones without. If there is none, the last few that were held. */
 export async function getLatestMeetings(_actor: Actor): Promise<ListedMeeting[]> {
-  const rows = await listMeetingRows(db(), { take: 1 + maxWithoutNotes, withoutCanceled: true })
+  const rows = await listMeetingRows(db(), { take: 1 + maxWithoutNotes, onlyHeld: true })
   const { latest, older } = splitLatestFromOlder(await withNotes(db(), rows, 1))
   return latest.length > 0 ? latest : older
 }

@@ -2,13 +2,16 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { MeetingRow } from './view-list.ts'
 
-/** Without `take`, there is no limit. */
-export type MeetingsRange = { skip?: number; take?: number; withoutCanceled?: boolean }
+/** Without `take`, there is no limit. `onlyHeld` leaves out events that were canceled or aren't over. */
+export type MeetingsRange = { skip?: number; take?: number; onlyHeld?: boolean }
 
 /** Public events that are over or have published notes, latest first, with the topics of those notes. */
 export async function listMeetingRows(tx: Tx, range: MeetingsRange): Promise<MeetingRow[]> {
-  const { skip = 0, take = null, withoutCanceled = false } = range
-  const isListed = withoutCanceled ? Prisma.sql`event_is_published(e)` : Prisma.sql`event_is_public(e)`
+  const { skip = 0, take = null, onlyHeld = false } = range
+  const isOver = Prisma.sql`e."overAt" <= clock_timestamp()`
+  const isListed = onlyHeld
+    ? Prisma.sql`event_is_published(e) AND ${isOver}`
+    : Prisma.sql`event_is_public(e) AND (${isOver} OR n."eventId" IS NOT NULL)`
 
   return tx.$queryRaw<MeetingRow[]>`
     SELECT m.*, (
@@ -19,7 +22,7 @@ export async function listMeetingRows(tx: Tx, range: MeetingsRange): Promise<Mee
         SELECT e."id", e."slug", e."title", e."status"::text AS "status", e."startsAt", e."timeZone", left(e."date", 4) AS "year",
                n."eventId" IS NOT NULL AS "hasNotes"
           FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
-         WHERE ${isListed} AND (e."overAt" <= clock_timestamp() OR n."eventId" IS NOT NULL)
+         WHERE ${isListed}
          ORDER BY e."startsAt" DESC, e."id" OFFSET ${skip} LIMIT ${take}::int) m
      ORDER BY m."startsAt" DESC, m."id"`
 }

@@ -3,7 +3,7 @@ import type { EventWithCover } from '#lib/events/pictures/view'
 import type { EventStatus } from '#lib/events/rules-status'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
+import { isShownAsTopic } from '#lib/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { cutAtWord } from '#lib/unicode'
 
@@ -48,8 +48,7 @@ export type ListedMeeting = Meeting & { topics: ListedTopic[]; excerpt: string; 
 /** A page of the list, latest first. */
 export type MeetingsPage = { meetings: ListedMeeting[]; hasOlder: boolean }
 
-/** A heading such as "Key takeaways" is stored as a topic, but readers don't take it for one. */
-const topicsOf = ({ topics }: MeetingRow) => topics.filter(({ title }) => !partKindOfLabel(title))
+const topicsOf = ({ topics }: MeetingRow) => topics.filter(isShownAsTopic)
 
 /** The meetings to show in full: the latest `count` with notes, unless many events without notes came after them. */
 export function pickMeetingsInFull(rows: readonly MeetingRow[], count: number): MeetingRow[] {

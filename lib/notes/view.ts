@@ -5,6 +5,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import type { MissingItem } from '#lib/notes/text/rules-missing-board-items'
 import { filterTextsContainedIn } from '#lib/notes/text/rules-text-matching'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
+import { isShownAsTopic } from '#lib/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#lib/site/pictures/rules'
 
 export { excerptOf } from '#lib/markdown/excerpt'
@@ -75,5 +76,7 @@ export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[])
 }
 
 export function topicTitlesOf(tree: Root): string[] {
-  return topicSectionsOf(tree).map(({ title }) => title)
+  return topicSectionsOf(tree)
+    .filter(isShownAsTopic)
+    .map(({ title }) => title)
 }

@@ -236,7 +236,7 @@ const textOfTopics = Prisma.sql`CASE WHEN s."kind" = 'notes' THEN (
 const isDiscussion = Prisma.sql`(s."kind" = 'topic' AND s."address" IS NOT NULL)`
 
 /** SQL: whether row `s` is a discussion whose title has all searched words. Its excerpt can then be its takeaway. */
-const isDiscussionOfAllSql = (starts: readonly string[]) => Prisma.sql`(${isDiscussion}
+const titleHasAllWordsSql = (starts: readonly string[]) => Prisma.sql`(${isDiscussion}
   AND NOT EXISTS (SELECT FROM unnest(${starts}::text[]) start WHERE strpos(lower(' ' || s."title"), start) = 0))`
 
 /** SQL: the part of row `s`'s text around its first match. Notes prefer the text of their topics. */
@@ -265,8 +265,8 @@ export async function readRankedItems(
     SELECT s."kind", s."id", s."label", s."address", s."title", coalesce(e."date", s."day") AS "date", s."mentioned", s."public",
            e."slug" AS "eventSlug", e."title" AS "eventTitle", event_is_public(e) AS "eventIsPublic", found."score"::float,
            array_remove(${textArray(lacking)}, NULL) AS "missing",
-           s."kind" = 'event' AND ${leadsToNotes} AS "leadsToNotes", ${isDiscussionOfAllSql(starts)} AS "showsBeginning",
-           CASE WHEN ${isDiscussionOfAllSql(starts)} THEN left(s."body", 800) ELSE ${textAroundMatchSql(starts)} END AS "body"
+           s."kind" = 'event' AND ${leadsToNotes} AS "leadsToNotes", ${titleHasAllWordsSql(starts)} AS "showsBeginning",
+           CASE WHEN ${titleHasAllWordsSql(starts)} THEN left(s."body", 800) ELSE ${textAroundMatchSql(starts)} END AS "body"
     FROM (
       SELECT s."kind", s."ownerId", s."id", s."date", ${score} AS "score"
       FROM (${Prisma.join(matches, ' UNION ALL ')}) s

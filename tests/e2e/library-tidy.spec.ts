@@ -60,7 +60,7 @@ test('an organizer adds a link with a paste and one press', async ({ page, conte
   await context.grantPermissions(['clipboard-write'])
   await signInAs(page, 'organizer')
   await page.goto('/resources')
-  await page.getByRole('link', { name: 'Add a resource' }).click()
+  await page.getByRole('link', { name: 'Add a link' }).click()
 
   // The link is on this machine, so the site refuses to read it.
   await page.getByLabel('Paste a link').focus()

@@ -53,7 +53,7 @@ test('typed notes lead with each takeaway, keep their anchors, link to the libra
   await expect(page.getByText('Retry in one layer only.', { exact: true })).toHaveCount(1)
   await expect(page.getByRole('main').locator('img')).toBeHidden()
   await expect(notes).not.toContainText('0 votes')
-  await expect(notes.getByRole('link', { name: /^[^I].*jitter$/ })).toHaveAttribute('href', `${url}#jitter`)
+  await expect(notes.getByRole('link', { name: 'On jitter', exact: true })).toHaveAttribute('href', `${url}#jitter`)
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
 
   await page.setViewportSize({ width: 1440, height: 900 })

@@ -47,7 +47,7 @@ test('after proposing, a guest shares the event without their topic', async ({ p
 test('a reader shares published notes', async ({ page, baseURL }) => {
   const shared = await recordShares(page)
   await page.goto('/events')
-  const path = await page.locator('.archive-title a[href^="/notes/"]').first().getAttribute('href')
+  const path = await page.locator('.notes-list-title a[href^="/notes/"]').first().getAttribute('href')
   await page.goto(`${path}?page=1`)
 
   await shareButton(page).click()

@@ -5,6 +5,7 @@ import * as board from '#tests/season/steps-board'
 import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
 import * as invitations from '#tests/season/steps-invitations'
+import * as library from '#tests/season/steps-library'
 import * as links from '#tests/season/steps-links'
 import * as meetings from '#tests/season/steps-meetings'
 import * as notes from '#tests/season/steps-notes'
@@ -222,6 +223,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     organizer.announce,
     series.limitAdmission,
     series.admitAnyone,
+    atLatest(inOrder(library.addLinkFromNotes, library.tidyLibrary)),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

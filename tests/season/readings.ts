@@ -18,11 +18,12 @@ import { getTextHistory, getTextVersion } from '#lib/notes/editing/autosave-and-
 import { getFeed, getSitemap } from '#lib/notes/feeds/queries'
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
-import { getPublishedNotesList } from '#lib/notes/queries-list'
+import { getPastMeetingsPage } from '#lib/notes/queries-list'
 import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
 import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
 import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { getOwnData } from '#lib/privacy/queries'
+import { getLibraryFirstPage } from '#lib/resources/first-page'
 import type { Result } from '#lib/result'
 import { searchSite } from '#lib/search/queries'
 import { claimOf } from '#tests/season/browser'
@@ -201,7 +202,8 @@ export async function readSite(world: World): Promise<Reading[]> {
           getFeed(actor),
           getSitemap(actor),
           getPublicCalendar(actor),
-          getPublishedNotesList(actor, 1),
+          getPastMeetingsPage(actor, 1),
+          getLibraryFirstPage(actor),
         ]),
         'the public part of the export': files.public,
       }),

@@ -18,8 +18,8 @@ import { valued } from '#tests/support/factories'
 import { uploadOf } from '#tests/support/imports'
 import { switchLanguage } from '#tests/support/switch-language'
 
-/** Opens the editor, adds a line, and saves. */
-async function addLine({ world, user, event }: UserScene, save: typeof saveNotes) {
+/** Opens the editor, adds a line that ends in a new word, and saves. */
+export async function addLine({ world, user, event }: UserScene, save: typeof saveNotes, beginning = '') {
   const actor = actorOf(user)
   const started = event.notes ? null : await startNotes(actor, event.id)
   if (started?.ok === false) return started
@@ -27,7 +27,7 @@ async function addLine({ world, user, event }: UserScene, save: typeof saveNotes
   if (!organizer.ok || !organizer.value.notes) return organizer
   const { markdown: before, revision, status } = organizer.value.notes
   const word = newWord(world, 'notes', user.name, event.id)
-  const markdown = `${before}\n\n## More\n\n- ${word.text}`
+  const markdown = `${before}\n\n## More\n\n- ${beginning}${word.text}`
   const done = await save(actor, event.id, { markdown, revision })
   if (!done.ok) return done
   plant(world, word)

@@ -46,6 +46,7 @@ test.each([
   const answer = await open(`/events/${slug}`)
   expect(answer.status).toBe(200)
   expect((await answer.text()).includes(`href="/notes/${slug}"`)).toBe(status === 'published')
+  expect((await (await open(`/notes/${slug}`)).text()).includes(`href="/events/${slug}"`)).toBe(status === 'published')
   expect(await (await open('/sitemap.xml')).text()).toContain(`/events/${slug}<`)
 })
 

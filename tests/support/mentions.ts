@@ -46,3 +46,18 @@ export async function aPage(title: string, markdown = 'Words.', sourceUrl?: stri
   await transaction((tx) => createEntry(tx, { ...made, ...said, kind: 'article', text, publishedAt: new Date() }))
   return made
 }
+
+/** Gives an event a board with one topic and one note below it, of which a moderator has hidden the given one. */
+export async function hideOnBoard({ id: boardId }: Made, hidden: { topic: string } | { note: string }): Promise<void> {
+  const [authorId, topicId, at] = [newId(), newId(), new Date()]
+  await db().board.create({ data: { id: boardId, votesEach: 3, votesHidden: true, earlyVoting: false } })
+  await db().participant.create({ data: { boardId, id: authorId, name: 'Ana', joinedAt: at } })
+
+  const topic = 'topic' in hidden ? { title: hidden.topic, hidden: true } : { title: 'Something' }
+  await db().topic.create({
+    data: { boardId, id: topicId, authorId, position: 1, proposedAt: at, details: '', ...topic },
+  })
+
+  const note = 'note' in hidden ? { text: hidden.note, hidden: true } : { text: 'Some words' }
+  await db().line.create({ data: { boardId, id: newId(), topicId, authorId, position: 1, kind: 'note', ...note } })
+}

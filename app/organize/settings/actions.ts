@@ -25,8 +25,8 @@ function redirectAfterSettingsChange(what: string): never {
 
 /** What the form does to the logo, if anything. A new picture wins over “Remove logo”. */
 async function readLogoChange(form: FormData): Promise<Result<LogoChange | undefined>> {
-  const { logoSeen, logoRemoved } = formValues(form)
-  const seen = logoSeen === undefined ? undefined : Number(logoSeen)
+  const { logoRemoved } = formValues(form)
+  const seen = logoVersionIn(form, 'logoSeen')
 
   const bytes = await readUploadedPicture(form, 'logo')
   if (bytes.length === 0) return ok(logoRemoved === 'on' ? { bytes: null, seen } : undefined)
@@ -49,8 +49,8 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
   })
 }
 
-function logoVersionInForm(form: FormData): number | undefined {
-  const { seen } = formValues(form)
+function logoVersionIn(form: FormData, field: 'logoSeen' | 'seen'): number | undefined {
+  const seen = formValues(form)[field]
   return seen === undefined ? undefined : Number(seen)
 }
 
@@ -59,13 +59,13 @@ export async function changeLogo(_before: FormState, form: FormData): Promise<Fo
   const bytes = await readUploadedPicture(form, 'logo')
   const saved = await runActionWithFile(async (actor) => {
     const logo = await prepareLogo(actor, bytes)
-    return logo.ok ? saveLogo(actor, logo.value, logoVersionInForm(form)) : logo
+    return logo.ok ? saveLogo(actor, logo.value, logoVersionIn(form, 'seen')) : logo
   })
   return saved.ok ? redirectAfterSettingsChange('logo') : { failure: saved.failure, values: {} }
 }
 
 export async function takeLogoAway(_before: FormState, form: FormData): Promise<FormState> {
-  const removed = await runAction((actor) => removeLogo(actor, logoVersionInForm(form)))
+  const removed = await runAction((actor) => removeLogo(actor, logoVersionIn(form, 'seen')))
   return removed.ok ? redirectAfterSettingsChange('no-logo') : { failure: removed.failure, values: {} }
 }
 

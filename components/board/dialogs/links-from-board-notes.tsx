@@ -32,7 +32,7 @@ export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNo
           <span key="topic" dir="auto" className="wrap-anywhere">
             {topic}, <TextLink href={paths.board(event.slug)}>{event.title}</TextLink>
           </span>,
-          <TextLink key="shelf" href={paths.organizeNewResource(url)}>
+          <TextLink key="shelf" href={paths.suggest(url)}>
             {t('Add to library')}
             <span className="sr-only">: {url}</span>
           </TextLink>,

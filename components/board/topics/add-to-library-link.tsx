@@ -17,7 +17,7 @@ export function AddToLibraryLink({ address }: { address: string }): ReactNode {
       .catch(() => undefined)
   }, [address])
   return (
-    <a href={slug ? paths.resource(slug) : paths.organizeNewResource(address)} className="menu-item">
+    <a href={slug ? paths.resource(slug) : paths.suggest(address)} className="menu-item">
       <Icon of={Library} size={18} />
       {slug ? t('In the library') : t('Add to library')}
       <span className="sr-only">: {address}</span>

@@ -99,9 +99,7 @@ function DateModerators({
 function DateStatus({ date: { event, startsAt }, now }: { date: SeriesDate; now: Date }): ReactNode {
   if (!event) return <Badge tone="no">{t('Skipped')}</Badge>
 
-  // A date is listed until it is over, which can be after its planned end.
-  const overAt = new Date(Math.max(+event.endsAt, +now + 1))
-  const times = { startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: true }
+  const times = { startsAt: startsAt.toISOString(), overAt: event.overAt.toISOString(), hasTime: true }
   const state = { ...times, status: event.status, hasNotes: false }
   const badge = <StatusBadge event={state} now={now} />
 

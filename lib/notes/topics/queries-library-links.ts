@@ -4,6 +4,7 @@ import { isHeading } from '#lib/markdown/headings'
 import { replaceLinks } from '#lib/markdown/wiki'
 import { itemPath, type LibraryItem } from '#lib/resources/library/view-library'
 import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
+import { bareUrlOf } from '#lib/resources/mentions/view-link-targets'
 import { t } from '#lib/translation/t'
 import { libraryLinkClass } from './view.ts'
 import { isElement } from './view-group-blocks-by-label.ts'
@@ -15,7 +16,11 @@ export async function addLinksToLibraryEntries(actor: Actor, tree: Root): Promis
   const withEntry = (link: Element): Element[] => {
     const href = String(link.properties.href)
     const item = known.get(href)
-    return item && !href.startsWith('/') ? [link, linkToEntry(item)] : [link]
+    if (!item || href.startsWith('/')) return [link]
+
+    // A pasted address of a part of the resource still lacks its title.
+    const titled: Element = bareUrlOf(link) ? { ...link, children: [{ type: 'text', value: item.title }] } : link
+    return [titled, linkToEntry(item)]
   }
 
   const children = tree.children.map((node) =>

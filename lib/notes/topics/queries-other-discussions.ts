@@ -1,7 +1,8 @@
 import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { listSameSubjectDiscussions, readSubjects, readTopicBlocks } from './store-same-subject.ts'
+import { filterTextsContainedIn } from '#lib/notes/text/rules-text-matching'
+import { listSameSubjectDiscussions, readSubjects, readTopicTexts, type TopicText } from './store-same-subject.ts'
 import { takeawaysOf } from './view.ts'
 import { type OtherDiscussions, titlesIn } from './view-other-discussions.ts'
 import { notesOutlineOf } from './view-outline.ts'
@@ -23,15 +24,20 @@ export async function getOtherDiscussions(
     listSameSubjectDiscussions(db(), meeting, subjects, 'later', 1),
   ])
   const topicIds = [...earlier, ...later].map(({ topic }) => topic.id)
-  const blocks = await readTopicBlocks(db(), topicIds)
+  const texts = await readTopicTexts(db(), topicIds)
 
   const byTitle = (found: typeof earlier) =>
     new Map(
-      found.map(({ askedTitle, topic }) => {
-        const [takeaway = null] = takeawaysOf({ type: 'root', children: blocks.get(topic.id) ?? [] })
-        return [askedTitle, { ...topic, takeaway }]
-      }),
+      found.map(({ askedTitle, topic }) => [askedTitle, { ...topic, takeaway: takeawayToQuote(texts.get(topic.id)) }]),
     )
 
   return { day: meeting.day, earlier: byTitle(earlier), later: byTitle(later) }
+}
+
+/** A topic's first takeaway that has no hidden words. */
+function takeawayToQuote(text: TopicText | undefined): string | null {
+  if (!text) return null
+
+  const takeaways = takeawaysOf({ type: 'root', children: text.blocks })
+  return takeaways.find((takeaway) => filterTextsContainedIn(takeaway, text.hidden).length === 0) ?? null
 }

@@ -60,12 +60,15 @@ export async function listSameSubjectDiscussions(
   return rows.map(({ askedTitle, ...topic }) => ({ askedTitle, topic }))
 }
 
-/** The blocks of topics, by their ids. */
-export async function readTopicBlocks(tx: Tx, ids: readonly string[]): Promise<Map<string, RootContent[]>> {
+/** `hidden` is what a moderator has hidden on the board of the topic's event. Published notes may still have it. */
+export type TopicText = { blocks: RootContent[]; hidden: string[] }
+
+export async function readTopicTexts(tx: Tx, ids: readonly string[]): Promise<Map<string, TopicText>> {
   if (ids.length === 0) return new Map()
 
-  const rows = await tx.$queryRaw<{ id: string; blocks: RootContent[] }[]>`
-    SELECT t."id", ${topicBlocksColumn} FROM "NotesTopic" t JOIN "Notes" n USING ("eventId")
+  const rows = await tx.$queryRaw<(TopicText & { id: string })[]>`
+    SELECT t."id", ${topicBlocksColumn}, search_hidden(t."eventId") AS "hidden"
+      FROM "NotesTopic" t JOIN "Notes" n USING ("eventId")
      WHERE t."id" = ANY(${ids}::uuid[]) AND t."day" IS NOT NULL`
-  return new Map(rows.map(({ id, blocks }) => [id, blocks]))
+  return new Map(rows.map(({ id, ...text }) => [id, text]))
 }

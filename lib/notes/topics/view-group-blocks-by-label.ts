@@ -30,6 +30,9 @@ const labels = [
 export const partKindOfLabel = (words: string): NotesPart['kind'] | undefined =>
   labels.find(([, label]) => label.test(words))?.[0]
 
+/** A heading such as "Key takeaways" is stored as a topic, but readers don't take it for one. */
+export const isShownAsTopic = ({ title }: { title: string }): boolean => !partKindOfLabel(title)
+
 export const isElement = (node: RootContent): node is Element => node.type === 'element'
 export const isList = (node: RootContent | undefined): boolean =>
   node?.type === 'element' && /^[ou]l$/.test(node.tagName)

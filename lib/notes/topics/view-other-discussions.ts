@@ -8,13 +8,13 @@ import { blockTextOf, isElement, isList } from './view-group-blocks-by-label.ts'
 import type { Chapter } from './view-outline.ts'
 
 /** A topic on the same subject at another meeting, with its first takeaway. */
-export type Discussion = TopicItem & { takeaway: string | null }
+export type OtherDiscussion = TopicItem & { takeaway: string | null }
 
 /** The nearest discussions before and after a meeting on `day`, by the titles of that meeting's topics. */
 export type OtherDiscussions = {
   day: string
-  earlier: ReadonlyMap<string, Discussion>
-  later: ReadonlyMap<string, Discussion>
+  earlier: ReadonlyMap<string, OtherDiscussion>
+  later: ReadonlyMap<string, OtherDiscussion>
 }
 
 export const discussionPathOf = ({ event, slug }: TopicItem): string =>
@@ -40,7 +40,7 @@ export function withLaterDiscussions(block: Element, { day, later }: OtherDiscus
     const link: Element = {
       type: 'element',
       tagName: 'a',
-      properties: { href: discussionPathOf(found), className: ['notes-discussed'] },
+      properties: { href: discussionPathOf(found) },
       children: [{ type: 'text', value: words }],
     }
     return { ...item, children: item.children.toSpliced(firstLineOf(item).length, 0, link) }

@@ -9,8 +9,8 @@ import {
   groupBlocksByLabel,
   isElement,
   isList,
+  isShownAsTopic,
   type NotesPart,
-  partKindOfLabel,
   takeawaysIn,
 } from './view-group-blocks-by-label.ts'
 
@@ -45,10 +45,7 @@ export function notesOutlineOf(tree: Root): Chapter[] {
     return parts.filter((part) => !closes(part))
   }
 
-  for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
-    // A heading such as "Key takeaways" is stored as a topic, but isn't shown as one.
-    if (partKindOfLabel(title)) continue
-
+  for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree).filter(isShownAsTopic)) {
     chapters.push({ topic: null, parts: partsUpTo(firstBlock) })
     from = lastBlock + 1
 

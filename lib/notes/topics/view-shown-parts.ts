@@ -35,8 +35,8 @@ export function shownPartsOf(parts: readonly NotesPart[]): ShownPart[] {
   return shown.filter(({ blocks }) => blocks.length > 0)
 }
 
-/** Our label for a part; null for plain text. Only an event that `hadBoard` had a closing round. */
-export function labelOfPart({ kind, blocks }: ShownPart, hadBoard: boolean): string | null {
+/** Our label for a part; null for plain text. */
+export function labelOfPart({ kind, blocks }: ShownPart, hadClosingRound: boolean): string | null {
   const labels = {
     text: null,
     question: null,
@@ -44,7 +44,7 @@ export function labelOfPart({ kind, blocks }: ShownPart, hadBoard: boolean): str
     decisions: t('Decided'),
     actions: areAllDone(blocks) ? tIn('actions in notes', 'Done') : tIn('actions in notes', 'To do'),
     links: t('Links'),
-    closing: hadBoard ? t('Closing round') : t('Takeaways'),
+    closing: hadClosingRound ? t('Closing round') : t('Takeaways'),
     unreached: t('Not reached'),
   }
 

@@ -1,3 +1,4 @@
+import { tagLimits } from '#lib/text'
 import type { ResourceKind } from './view.ts'
 
 // The one list of a resource's fields, each named like its column. docs/recipes.md says how to add one.
@@ -12,7 +13,6 @@ type Field<Value> = {
 }
 
 export const maxOtherNames = 10
-const maxTags = 10
 
 /** A field that a merge fills only if it is empty. */
 function single<Value extends string | number | null>(empty: Value): Field<Value> {
@@ -44,7 +44,7 @@ const definitions = {
   year: single<number | null>(null),
   /** One sentence on why it is worth it. */
   line: single<string>(''),
-  tags: list(', ', maxTags),
+  tags: list(', ', tagLimits.count),
   startHere: flag,
 }
 

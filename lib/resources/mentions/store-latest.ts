@@ -6,7 +6,7 @@ const scanLimit = 200
 
 /**
  * The resources and pages that came up in published notes, each once, with the place where it last did. The latest
- * event comes first, in the order of its notes.
+ * event comes first, in the order of its notes. For a topic that was hidden or withdrawn, the place is its event.
  */
 export async function listLatestMentions(tx: Tx, limit: number): Promise<(MentionPlace & { itemId: string })[]> {
   // `LATERAL … LIMIT 1` looks each row up by its id. With a plain join, the planner would read all events and topics.
@@ -23,6 +23,9 @@ export async function listLatestMentions(tx: Tx, limit: number): Promise<(Mentio
     )
     SELECT m."itemId", m."day", m."slug", nullif(t."slug", '') AS "topic", coalesce(t."title", m."title") AS "title"
       FROM (SELECT * FROM last_of_each ORDER BY "day" DESC, "startsAt" DESC, "eventId", "position" LIMIT ${limit}) m
-      LEFT JOIN LATERAL (SELECT "slug", "title" FROM "NotesTopic" WHERE "id" = m."topicId" LIMIT 1) t ON true
+      LEFT JOIN LATERAL (
+        SELECT "slug", "title" FROM "NotesTopic" own WHERE "id" = m."topicId"
+           AND NOT EXISTS (SELECT FROM "Topic" h WHERE h."boardId" = m."eventId" AND h."title" = own."title" AND (h."hidden" OR h."takenBack"))
+         LIMIT 1) t ON true
      ORDER BY m."day" DESC, m."startsAt" DESC, m."eventId", m."position"`
 }

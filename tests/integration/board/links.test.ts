@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
-import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
+import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { db } from '#lib/db/client'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
@@ -16,7 +16,7 @@ async function writing() {
   const topicId = await aTopic(olga.claim, boardId, 'Clocks')
   const write = (text: string, under = topicId) =>
     run(olga.claim, boardId, { type: 'add-line', topicId: under, kind: 'note', text }).then(accepted)
-  const offered = async () => accepted(await getNewUrlsFromNotes(actorOf(olga.personId, 'organizer')))
+  const offered = async () => accepted(await getNewUrlsFromBoards(actorOf(olga.personId, 'organizer')))
   return { boardId, claim: olga.claim, topicId, write, offered }
 }
 
@@ -73,6 +73,6 @@ it('leaves out declined addresses, and continues with the others', async () => {
 
 it('is for organizers', async () => {
   const { personId } = await aMember()
-  expect(await getNewUrlsFromNotes(actorOf(personId, 'member'))).toMatchObject({ failure: { kind: 'forbidden' } })
-  expect(await getNewUrlsFromNotes({ kind: 'visitor' })).toMatchObject({ ok: false })
+  expect(await getNewUrlsFromBoards(actorOf(personId, 'member'))).toMatchObject({ failure: { kind: 'forbidden' } })
+  expect(await getNewUrlsFromBoards({ kind: 'visitor' })).toMatchObject({ ok: false })
 })

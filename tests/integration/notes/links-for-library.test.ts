@@ -7,7 +7,7 @@ import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { suggestionBody } from '#lib/resources/library/schema'
 import { suggestResource } from '#lib/resources/suggestions/suggestions'
 import { aMember, codeOf, valued } from '#tests/support/factories'
-import { notesOn } from '#tests/support/mentions'
+import { hideOnBoard, notesOn } from '#tests/support/mentions'
 
 let olga: Member
 
@@ -53,4 +53,10 @@ it.each([true, false])('copies no name of someone who took part (Chatham House R
     { title: 'Budgets', line: '' },
     { title: '', line: '' },
   ])
+})
+
+it.each([1, 30])('copies no sentence that a moderator has hidden since (%i times the rude words)', async (times) => {
+  const note = `${one} is by a fool${', and I mean it'.repeat(times)}.`
+  await hideOnBoard(await notesOn('2026-04-01', `- ${note}`), { note })
+  expect(await getLinksOfNotes(olga)).toMatchObject([{ url: one, line: '' }])
 })

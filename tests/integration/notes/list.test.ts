@@ -4,9 +4,9 @@ import { expect, it } from 'vitest'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getLatestMeetings, getPublishedNotesList } from '#lib/notes/queries-list'
+import { getLatestMeetings, getPastMeetingsPage } from '#lib/notes/queries-list'
 import { asText, exported } from '#tests/support/community'
-import { anEvent } from '#tests/support/factories'
+import { anEvent, day, fromNow } from '#tests/support/factories'
 import { notesOn } from '#tests/support/mentions'
 import { statementsOf } from '#tests/support/statements'
 
@@ -18,7 +18,7 @@ function withoutNotesOn(date: string, change: object = {}) {
 }
 
 async function shownPage(page: number): Promise<string> {
-  const { meetings } = await getPublishedNotesList(visitor, page)
+  const { meetings } = await getPastMeetingsPage(visitor, page)
   return renderToStaticMarkup(createElement(NotesList, { meetings }))
 }
 
@@ -52,10 +52,10 @@ it('shows the latest three notes with their first takeaways, and a row for each 
 it('has pages of thirty, with two queries for each', async () => {
   for (let year = 2024; year > 1990; year--) await notesOn(`${year}-01-01`, year % 2 ? raft : 'Only words.')
 
-  const [first, second] = [await getPublishedNotesList(visitor, 1), await getPublishedNotesList(visitor, 2)]
+  const [first, second] = [await getPastMeetingsPage(visitor, 1), await getPastMeetingsPage(visitor, 2)]
   expect([first.meetings.length, first.hasOlder, second.meetings.length, second.hasOlder]).toEqual([30, true, 4, false])
   expect(wordsOf(await shownPage(2)).slice(0, 4)).toEqual(['1994', 'Chat of 1994-01-01', 'Jan 1', 'Only words.'])
-  expect(await statementsOf(() => getPublishedNotesList(visitor, 1))).toBe(2)
+  expect(await statementsOf(() => getPastMeetingsPage(visitor, 1))).toBe(2)
 })
 
 it('gives other pages the latest notes and the events held since, or else the last few events', async () => {
@@ -77,4 +77,12 @@ it('has the same topics and takeaways in the static site', async () => {
   expect(files['public/events.md']).toMatch(/2024-04-01.*\n {2}- Raft — Keep a log\.\n {2}- Paxos\n/)
   expect(files['public/events.md']).toMatch(/2024-01-01.*: Raft · Paxos\n/)
   expect(files['public/events.html']?.match(/Keep a log/g)).toHaveLength(3)
+})
+
+it('shows no upcoming event among the past ones of home and Events, even if it has notes', async () => {
+  await notesOn('2024-04-01', raft)
+  const postponed = await notesOn('2024-05-01', raft)
+  await db().event.update({ where: { id: postponed.id }, data: { startsAt: fromNow(day), endsAt: fromNow(2 * day) } })
+
+  expect(await getLatestMeetings(visitor)).toMatchObject([{ slug: '2024-04-01' }])
 })

@@ -6,7 +6,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
 import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
 import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
-import { aPaper, notesOn } from '#tests/support/mentions'
+import { aPaper, hideOnBoard, notesOn } from '#tests/support/mentions'
 import { statementsOf } from '#tests/support/statements'
 
 const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
@@ -42,6 +42,14 @@ describe('what other meetings said', () => {
     const read = await inApril('## Raft')
     const { earlier, later } = await read()
     expect([...earlier, ...later]).toEqual([])
+  })
+
+  it('is never a takeaway that a moderator has hidden since', async () => {
+    const march = await notesOn('2026-03-12', '## Raft\n\n- Takeaway: Bo is rude.\n- Takeaway: Keep a log.')
+    await hideOnBoard(march, { note: 'Bo is rude.' })
+
+    const read = await inApril('## Raft')
+    expect((await read()).earlier.get('Raft')?.takeaway).toBe('Keep a log.')
   })
 
   it('takes four statements for thirty topics', async () => {

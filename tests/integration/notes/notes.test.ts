@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
-import { getPublishedNotesList } from '#lib/notes/queries-list'
+import { getPastMeetingsPage } from '#lib/notes/queries-list'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 
@@ -143,7 +143,7 @@ it('refuses a save based on an outdated revision', async () => {
 
 /** The meetings of which the list shows anything from their notes. */
 async function listedNotes(actor: Actor): Promise<unknown[]> {
-  const { meetings } = await getPublishedNotesList(actor, 1)
+  const { meetings } = await getPastMeetingsPage(actor, 1)
   return meetings.filter(
     ({ hasNotes, topics, excerpt, details }) => hasNotes || topics.length > 0 || excerpt || details,
   )
@@ -169,7 +169,7 @@ it('lets organizers publish and unpublish', async () => {
   await draftNotesFromBoard(eventId)
   expect(await publishNotes(organizer, eventId, { markdown: '## Clocks', revision: 0 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toMatchObject({ status: 'published', mayEdit: false })
-  expect(await getPublishedNotesList(visitor, 1)).toMatchObject({
+  expect(await getPastMeetingsPage(visitor, 1)).toMatchObject({
     meetings: [{ slug, topics: [{ title: 'Clocks' }] }],
     hasOlder: false,
   })

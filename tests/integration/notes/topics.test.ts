@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { linksIn } from '#lib/markdown/wiki'
 import { getNotes, getNotesWithResolvedLinks } from '#lib/notes/queries'
-import { getPublishedNotesList } from '#lib/notes/queries-list'
+import { getPastMeetingsPage } from '#lib/notes/queries-list'
 import { getTopic } from '#lib/notes/topics/queries'
 import { getNotesForApi, getTopicForApi, listNotesForApi, listTopicsForApi } from '#lib/notes/topics/queries-api'
 import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
@@ -123,7 +123,7 @@ describe('the page of notes', () => {
     const [{ id }] = [await notesOn('2026-04-09', '## Raft'), await notesOn('2026-03-12', '## Paxos')]
     const photos = ['First', 'Second'].map((alt) => ({ url: `/pictures/${newId()}`, alt, width: 4, height: 3 }))
     await db().notes.update({ where: { eventId: id }, data: { photos } })
-    expect((await getPublishedNotesList(visitor, 1)).meetings.map(({ details }) => details)).toMatchObject([
+    expect((await getPastMeetingsPage(visitor, 1)).meetings.map(({ details }) => details)).toMatchObject([
       { photo: photos[0], covered: { title: 'Chat of 2026-04-09' } },
       { photo: null, covered: { title: 'Chat of 2026-03-12', cover: null } },
     ])

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { getLibraryFirstPage } from '#lib/resources/first-page'
 import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
-import { aPage, aPaper, notesOn } from '#tests/support/mentions'
+import { aPage, aPaper, hideOnBoard, notesOn } from '#tests/support/mentions'
 
 const urlOf = (name: string) => `https://example.org/${name}`
 const papers = (...names: string[]) => Array.fromAsync(names, (name) => aPaper(name, urlOf(name)))
@@ -32,6 +32,12 @@ it('has each entry once, under the topic in which it last came up', async () => 
 it('has an entry under its event if the notes have no topics', async () => {
   await papers('A')
   await notesOn('2026-03-01', `We read ${urlOf('A')} together.`)
+  expect((await getLibraryFirstPage(visitor)).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
+})
+
+it('has an entry under its event if a moderator has hidden its topic since', async () => {
+  await papers('A')
+  await hideOnBoard(await notesOn('2026-03-01', `## Rude\n\n${urlOf('A')}`), { topic: 'Rude' })
   expect((await getLibraryFirstPage(visitor)).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
 })
 

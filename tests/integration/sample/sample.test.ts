@@ -11,7 +11,7 @@ import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { getFeed } from '#lib/notes/feeds/queries'
 import { getNotes } from '#lib/notes/queries'
-import { getPublishedNotesList } from '#lib/notes/queries-list'
+import { getPastMeetingsPage } from '#lib/notes/queries-list'
 import { signInLocally } from '#lib/people/commands'
 import { listStartHere } from '#lib/resources/library/start-here'
 import { listEntries } from '#lib/resources/queries'
@@ -71,7 +71,7 @@ it('loads the community with its events, notes, people and library', async () =>
   expect(await db().tag.groupBy({ by: ['stage'], where: { stage: { not: null }, uses: { gt: 0 } } })).toHaveLength(5)
   expect(accepted(await signInLocally('member', '')).email).toBe('ananya@example.org')
   expect(await db().event.count({ where: { status: 'published', startTime: null } })).toBe(events.length)
-  expect((await getPublishedNotesList(visitor, 1)).meetings.findLast(({ hasNotes }) => hasNotes)).toMatchObject({
+  expect((await getPastMeetingsPage(visitor, 1)).meetings.findLast(({ hasNotes }) => hasNotes)).toMatchObject({
     slug: '2023-04-06-coffee-chat-01',
     topics: expect.arrayContaining([expect.objectContaining({ title: 'Production readiness' })]),
   })

@@ -13,7 +13,7 @@ import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { type DetailRow, LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
@@ -29,7 +29,6 @@ import type { ViewerState } from './viewer-state.ts'
 
 type PageProp = { page: EventPageData }
 type ViewerProps = PageProp & { viewer: ViewerState }
-type DetailRow = { label: string; value: ReactNode }
 
 /** A summary of this many characters pushes the RSVP form off a laptop's first screen, so a button links to the form. */
 const longSummaryLength = 500

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { boardLinkLabel } from '#components/events/board-link.tsx'
+import { DraftOrCanceledBadge } from '#components/events/draft-or-canceled-badge.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { EventDateTime } from '#components/events/event-date-time.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
@@ -10,14 +11,14 @@ import { NotesContents } from '#components/notes/notes-contents.tsx'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { type DetailRow, LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { ShareButton } from '#components/ui/share-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { formatDay, formatDayWithYearIfFar } from '#lib/date-format'
-import { formatPastPlace, isPast } from '#lib/events/view'
+import { formatPastPlace, isPast, notesReplaceEventPage } from '#lib/events/view'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -28,7 +29,6 @@ import type { NotesPageData } from './load-notes-page.ts'
 // The parts of a meeting's page around its notes, from top to bottom.
 
 type PageProp = { page: NotesPageData }
-type DetailRow = { label: string; value: ReactNode }
 
 /** A longer summary would push the first topic off a phone's first screen, so only its beginning shows. */
 const longSummaryLength = 300
@@ -42,7 +42,8 @@ export function Head({ page }: PageProp): ReactNode {
       <p className="fact text-muted">
         <time dateTime={page.day}>{formatDay(new Date(event.startsAt), event.timeZone)}</time> ·{' '}
         <bdi>{formatPastPlace(event)}</bdi>
-        {came ? ` · ${t('{count, plural, one {# came} other {# came}}', { count: came })}` : null}
+        {came ? ` · ${t('{count, plural, one {# came} other {# came}}', { count: came })}` : null}{' '}
+        <DraftOrCanceledBadge status={event.status} />
       </p>
       <h1 dir={directionOf(event.title)} className="heading-tight text-display">
         {event.title}
@@ -87,6 +88,11 @@ function HeadButtons({ page: { event, notes } }: PageProp): ReactNode {
             {label}
           </ButtonLink>
         ) : null,
+      )}
+      {notesReplaceEventPage(event, new Date()) ? null : (
+        <ButtonLink href={paths.event(event.slug)} variant="secondary" size="small">
+          {t('Event details')}
+        </ButtonLink>
       )}
       {notes.mayEdit ? (
         <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary" size="small">

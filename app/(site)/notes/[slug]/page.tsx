@@ -78,7 +78,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         <NotesPhotos photos={notes.extras.photos} />
         <Aside page={page} />
         <article aria-label={t('Notes from {title}', { title: event.title })}>
-          <RenderedEventNotes tree={page.tree} hadBoard={page.board?.stage === 'closed'} others={page.others} />
+          <RenderedEventNotes tree={page.tree} hadClosingRound={page.board?.stage === 'closed'} others={page.others} />
         </article>
         <NeighborMeetingLinks {...page.neighbors} day={page.day} />
         <NextEvent page={page} />

@@ -9,7 +9,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { FolderButtons, SuggestionFolders } from '#components/resources/suggestion-folders.tsx'
 import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
-import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
+import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { getLinksOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { folderDecision } from '#lib/resources/library/schema'
@@ -46,7 +46,7 @@ export default async function SuggestionsPage({
         </div>
       </Page>
     )
-  const [ofNotes, pasted] = await Promise.all([getLinksOfNotes(actor), getNewUrlsFromNotes(actor)])
+  const [ofNotes, pasted] = await Promise.all([getLinksOfNotes(actor), getNewUrlsFromBoards(actor)])
   const ofBoards = pasted.ok ? pasted.value : []
   return (
     <Page className="group/organize">

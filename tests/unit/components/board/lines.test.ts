@@ -56,5 +56,5 @@ it('says that a pasted address is offered to the library, and links there for or
   expect(sheet(board, 'ana')).toContain('Suggested for the library')
   expect(sheet(board, 'bo')).not.toContain('library')
   expect(sheet(add({}), 'ana')).not.toContain('library')
-  expect(sheet(board, 'mo')).toContain('href="/organize/library/resources/new?url=https%3A%2F%2Fexample.org%2Ftea"')
+  expect(sheet(board, 'mo')).toContain('href="/suggest?url=https%3A%2F%2Fexample.org%2Ftea"')
 })

@@ -33,7 +33,7 @@ export default async function EditResourcePage({
   const actor = await requireMember(paths.organizeResource(id))
   if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const asked = await searchParams
-  if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} title={typedSearchText.parse(asked.title)} />
+  if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} />
   const resource = await getResourceForEditor(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
@@ -86,14 +86,14 @@ export default async function EditResourcePage({
   )
 }
 
-type Props = { actor: Member; url: unknown; title: string }
+type Props = { actor: Member; url: unknown }
 
-/** The form for a new resource. `title` is the link's text in the notes, used if the page at `url` can't be fetched. */
-async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode> {
+/** The form for a new resource. */
+async function NewResourcePage({ actor, url }: Props): Promise<ReactNode> {
   const typed = typeof url === 'string' ? url : ''
   const found = typed ? await lookUpUrlForSuggestionForm(actor, typed) : null
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
-  const values = { id: 'new', kind: 'article', ...known, title: known?.title || title }
+  const values = { id: 'new', kind: 'article', ...known }
   const form = (
     <ResourceForm
       key={typed}
@@ -111,7 +111,7 @@ async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode>
         title={t('Add a resource')}
         lead={t('A book, a talk, a tool: something that came up and is worth people’s time.')}
       />
-      {found?.ok && !(known && title) ? <UrlLookupNotice found={found.value} /> : null}
+      {found?.ok ? <UrlLookupNotice found={found.value} /> : null}
       {known ? (
         form
       ) : (

@@ -1,0 +1,63 @@
+import { visitor } from '#lib/auth/actor'
+import { publishNotes } from '#lib/notes/editing/commands'
+import { addLinkOfNotes, countLinksToReview } from '#lib/notes/links-for-library'
+import { addResource } from '#lib/resources/commands-resources'
+import { getLibraryFirstPage } from '#lib/resources/first-page'
+import { resourceBody } from '#lib/resources/library/schema'
+import { getLibrary } from '#lib/resources/queries-library'
+import { deleteTag, saveTag } from '#lib/resources/tags/commands'
+import { getTag } from '#lib/resources/tags/tags'
+import { Breach } from '#tests/season/breach'
+import { userStep } from '#tests/season/step'
+import { addLine } from '#tests/season/steps-notes'
+import { valued } from '#tests/support/factories'
+
+function ensure(holds: boolean, otherwise: string): void {
+  if (!holds) throw new Breach('Library', otherwise)
+}
+
+export const addLinkFromNotes = userStep(
+  'PERSON publishes notes of EVENT with a link, and adds it to the library in one press',
+  ['organizer'],
+  {},
+  async (scene) => {
+    const { organizer } = scene.world
+    const url = 'https://example.org/budgets-in-practice'
+    const waiting = await countLinksToReview(organizer)
+
+    const published = await addLine(scene, publishNotes, `[Budgets in practice](${url}) has the graphs.\n- `)
+    if (!published.ok) return published
+    ensure((await countLinksToReview(organizer)) > waiting, 'To do doesn’t count the link.')
+
+    const added = await addLinkOfNotes(organizer, url)
+    const { topics } = await getLibraryFirstPage(visitor)
+    const entry = topics.flatMap(({ items }) => items).find((item) => item.url === url)
+    ensure(entry?.line.includes('has the graphs') === true, 'The library doesn’t show the link with its sentence.')
+    return added
+  },
+)
+
+export const tidyLibrary = userStep(
+  'PERSON marks two entries for Start here, then renames, merges and deletes their tags',
+  ['organizer'],
+  {},
+  async ({ world: { organizer } }) => {
+    const revisionOf = async (name: string) => (await getTag(organizer, name))?.revision ?? 0
+    const rename = async (from: string, name: string, mergeInto?: string) =>
+      valued(await saveTag(organizer, from, { name, definition: '', mergeInto, revision: await revisionOf(from) }))
+
+    for (const tags of ['resiliency', 'failure']) {
+      const fields = { title: `On ${tags}`, kind: 'book', tags, startHere: true }
+      valued(await addResource(organizer, resourceBody.parse(fields)))
+    }
+
+    await rename('resiliency', 'resilience')
+    await rename('resilience', 'failure', 'failure')
+    ensure((await getLibrary(visitor, { tag: 'resiliency' })).found === 2, 'A tag’s first name doesn’t find both.')
+
+    const deleted = await deleteTag(organizer, 'failure', await revisionOf('failure'))
+    const { startHere } = await getLibraryFirstPage(visitor)
+    ensure(startHere.filter(({ tags }) => tags.length === 0).length === 2, 'Start here lost an entry, or kept the tag.')
+    return deleted
+  },
+)
