@@ -99,7 +99,7 @@ test('an organizer writes notes with a link, pictures and a photo, and gets a re
     'href',
     'https://example.org/video',
   )
-  await expect(page.getByText('14 people came')).toBeVisible()
+  await expect(page.getByText('14 came')).toBeVisible()
   expect(complaints).toEqual([])
 })
 
