@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
 
-/** An event's photos in one row that scrolls, so that 24 take no more room than one. Each links to its full size. */
+/** An event's photos, kept small so that 24 don't push the notes away. Each links to its full size. */
 export function NotesPhotos({ photos }: { photos: readonly PictureView[] }): ReactNode {
   if (photos.length === 0) return null
 

@@ -39,19 +39,17 @@ function SuggestedLinkRow({ title, url, buttons, children }: SuggestedLinkRowPro
 }
 
 function DismissButton({
-  url,
+  fields,
   decline,
-  folder = '',
 }: {
-  url: string
-  folder?: string
+  fields: { url: string; folder?: string; from?: 'notes' }
   decline: FormAction
 }): ReactNode {
   return (
-    <SingleButtonForm action={decline} fields={{ url, folder }}>
+    <SingleButtonForm action={decline} fields={fields}>
       <SubmitButton size="small" variant="quiet">
         {tIn('reject a suggestion', 'Dismiss')}
-        <span className="sr-only">: {url}</span>
+        <span className="sr-only">: {fields.url}</span>
       </SubmitButton>
     </SingleButtonForm>
   )
@@ -95,7 +93,7 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
                 {t('Edit first')}
                 <span className="sr-only">: {title}</span>
               </ButtonLink>
-              <DismissButton url={url} folder={folder} decline={decline} />
+              <DismissButton fields={{ url, folder: folder ?? '' }} decline={decline} />
             </>
           }
         >
@@ -126,19 +124,17 @@ export function SuggestedLinksFromNotes({ links, add, decline }: SuggestedLinksF
           url={url}
           buttons={
             <>
-              {title ? (
-                <SingleButtonForm action={add} fields={{ url }}>
-                  <SubmitButton size="small" variant="secondary">
-                    {t('Add to library')}
-                    <span className="sr-only">: {title}</span>
-                  </SubmitButton>
-                </SingleButtonForm>
-              ) : null}
-              <ButtonLink href={paths.suggest(url)} size="small" variant={title ? 'quiet' : 'secondary'}>
-                {title ? t('Edit first') : t('Review and add')}
+              <SingleButtonForm action={add} fields={{ url, from: 'notes' }}>
+                <SubmitButton size="small" variant="secondary">
+                  {t('Add to library')}
+                  <span className="sr-only">: {title || url}</span>
+                </SubmitButton>
+              </SingleButtonForm>
+              <ButtonLink href={paths.suggest(url)} size="small" variant="quiet">
+                {t('Edit first')}
                 <span className="sr-only">: {title || url}</span>
               </ButtonLink>
-              <DismissButton url={url} decline={decline} />
+              <DismissButton fields={{ url, from: 'notes' }} decline={decline} />
             </>
           }
         >

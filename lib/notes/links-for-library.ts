@@ -1,15 +1,22 @@
 import type { Actor } from '#lib/auth/actor'
 import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { db, transaction } from '#lib/db/client'
+import type { FetchLimits } from '#lib/http/fetch-external-page'
 import { asWebUrl } from '#lib/markdown/urls'
 import { namesIn } from '#lib/notes/text/rules-find-person-names'
 import { filterTextsContainedIn } from '#lib/notes/text/rules-text-matching'
+import { withoutLabel } from '#lib/notes/topics/view-group-blocks-by-label'
 import { libraryEditRefusal } from '#lib/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { getResourceByUrl } from '#lib/resources/queries-library'
 import { describeLink, type LinkOfNotes } from '#lib/resources/suggestions/rules-link-of-notes'
-import { addLinkOnce, countWaitingSuggestions, getSuggestedLinksOfNotes } from '#lib/resources/suggestions/suggestions'
+import {
+  addLinkOnce,
+  countWaitingSuggestions,
+  getSuggestedLinksOfNotes,
+  lookUpUrlForSuggestionForm,
+} from '#lib/resources/suggestions/suggestions'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { getBoardPrivacyInfo } from './board-privacy.ts'
@@ -43,15 +50,25 @@ export async function getLinkOfNotes(actor: Actor, url: string): Promise<LinkOfN
   return described ?? null
 }
 
-/** Adds a link with the title and the sentence that published notes give it. Idempotent. */
-export async function addLinkOfNotes(actor: Actor, url: string): Promise<Result<null>> {
+/**
+ * Adds a link with the sentence that published notes give it. Idempotent. Its title is its text in the notes, or else
+ * that of its web page. Fails with `title-needed` if neither has one.
+ */
+export async function addLinkOfNotes(actor: Actor, url: string, reach?: Partial<FetchLimits>): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
 
-  const { title = '', line = '' } = (await getLinkOfNotes(actor, url)) ?? {}
-  if (title) await transaction((tx) => addLinkOnce(tx, actor, { url, title, line }))
+  const link = await getLinkOfNotes(actor, url)
+  const title = link && (link.title || (await fetchTitle(actor, url, reach)))
+  if (link && title) await transaction((tx) => addLinkOnce(tx, actor, { url, title, line: link.line }))
 
   if (await getResourceByUrl(actor, url)) return ok(null)
+  if (link) return fail('invalid', 'title-needed', t('We couldn’t read that page. Enter its title yourself.'))
   return fail('not-found', 'no-such-suggestion', t('That link has changed. Reload the page to see the current ones.'))
+}
+
+async function fetchTitle(actor: Actor, url: string, reach?: Partial<FetchLimits>): Promise<string> {
+  const found = await lookUpUrlForSuggestionForm(actor, url, reach)
+  return found.ok && found.value.is === 'new' ? found.value.values.title : ''
 }
 
 /**
@@ -72,7 +89,7 @@ async function describeLinks(actor: Actor, slug: string, links: readonly LinkNot
     hidden.some((line) => filterTextsContainedIn(line, [said.replace(/\S*$/, '')]).length > 0)
 
   return links.map((link) => {
-    const { title, line } = describeLink(link)
+    const { title, line } = describeLink({ ...link, said: withoutLabel(link.said) })
     const mayCopyLine = mayCopy(link.said) && !beginsHiddenLine(link.said)
     return { ...link, title: mayCopy(title) ? title : '', line: mayCopyLine ? line : '' }
   })

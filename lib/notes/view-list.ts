@@ -3,7 +3,7 @@ import type { EventWithCover } from '#lib/events/pictures/view'
 import type { EventStatus } from '#lib/events/rules-status'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import { isShownAsTopic } from '#lib/notes/topics/view-group-blocks-by-label'
+import { isElement, isShownAsTopic } from '#lib/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { cutAtWord } from '#lib/unicode'
 
@@ -72,9 +72,15 @@ export function toListedMeeting(row: MeetingRow, notes: MeetingNotes | undefined
   return {
     ...row,
     topics,
-    excerpt: notes && topics.length === 0 ? excerptOf(notes.tree) : '',
+    excerpt: notes && topics.length === 0 ? openingWordsOf(notes.tree) : '',
     details: inFull ? { came: inFull.came, photo: inFull.photo, covered: inFull.covered } : null,
   }
+}
+
+/** Tables and code make no sense in one line, so they count only if the notes have nothing else. */
+function openingWordsOf(tree: Root): string {
+  const prose = tree.children.filter((node) => !isElement(node) || !['table', 'pre'].includes(node.tagName))
+  return excerptOf({ ...tree, children: prose }) || excerptOf(tree)
 }
 
 function firstTakeawayOf(tree: Root, { firstBlock, lastBlock }: StoredTopic): string | null {

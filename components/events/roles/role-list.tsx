@@ -11,8 +11,10 @@ import { t, tIn } from '#lib/translation/t'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
+type EventWithRoles = { id: string; slug: string; hasNotes: boolean }
+
 type RoleListProps = {
-  event: { id: string; slug: string }
+  event: EventWithRoles
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
   actions: RoleActions | null
@@ -91,7 +93,7 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
 }
 
 type OwnRoleControlsProps = {
-  event: { id: string; slug: string }
+  event: EventWithRoles
   view: RoleView
   mine: NonNullable<RoleView['mine']>
   actions: RoleActions
@@ -103,6 +105,8 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
   // A member who claims the host role is a host at once, but can check guests in only after an organizer accepts.
   const isHost = view.role === 'host'
   const unaccepted = mine.waits && !isHost
+  if (unaccepted && over) return null
+
   return (
     <div className="grid gap-3">
       {unaccepted ? (
@@ -122,7 +126,7 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
             {t('Check guests in')}
           </ButtonLink>
         ) : null}
-        {view.role === 'note-taker' ? (
+        {view.role === 'note-taker' && !event.hasNotes ? (
           <ButtonLink href={paths.organizeNotes(event.id)} size="small">
             {t('Edit notes')}
           </ButtonLink>

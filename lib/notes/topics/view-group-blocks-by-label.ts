@@ -96,6 +96,12 @@ function partKindOfLinePrefix(line: Element): NotesPart['kind'] | undefined {
   return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
 }
 
+/** A line's words without a label such as "Decision:", or a checkbox. */
+export function withoutLabel(words: string): string {
+  const [prefix = '', name = ''] = label.exec(words) ?? []
+  return partKindOfLabel(name) ? words.slice(prefix.length) : words.replace(/^[☐☑] /, '')
+}
+
 /** Whether a line starts with a label, such as "Decision:". */
 export const hasLabelPrefix = (line: Element): boolean =>
   partKindOfLabel(label.exec(blockTextOf(line))?.[1] ?? '') !== undefined

@@ -8,11 +8,11 @@ import {
   isList,
   linesOf,
   type NotesPart,
+  withoutLabel,
 } from './view-group-blocks-by-label.ts'
 
-// `search_hidden` in prisma/sql/search-words.sql takes the same off a hidden line, so that it is still recognized.
+// `search_hidden` in prisma/sql/search-words.sql takes labels and checkboxes off a hidden line too, so that it is still recognized.
 const checkbox = /^[☐☑] /
-const labelOrCheckbox = /^(?:[☐☑] |[^:]{4,30}:\s+)/
 
 /**
  * A topic's text for search, without labels, checkboxes, votes and minutes. The takeaways come first, because an
@@ -34,7 +34,7 @@ function linesOfPart({ kind, blocks, isTitled }: NotesPart): string[] {
   if (isTitled || kind === 'text') return blocks.slice(isTitled ? 1 : 0).flatMap(linesOfBlock)
 
   // In a part without a title, each line starts with its own label.
-  return blocks.flatMap(linesOf).map((line) => blockTextOf(line).replace(labelOrCheckbox, ''))
+  return blocks.flatMap(linesOf).map((line) => withoutLabel(blockTextOf(line)))
 }
 
 function linesOfBlock(block: Element): string[] {

@@ -16,7 +16,7 @@ export function describeLink({ label, said }: LinkWords): { title: string; line:
   const title = isAddress(label) || pointsOnly.test(label) ? '' : label
   return {
     title: cleanAndTruncateForField(title, 200),
-    line: cleanAndTruncateForField(sentenceOf({ label, said }), 300),
+    line: cleanAndTruncateForField(remarkOf({ label, said: sentenceWith(label, said) }), 300),
   }
 }
 
@@ -24,8 +24,16 @@ type LinkWords = Pick<LinkNotInLibrary, 'label' | 'said'>
 
 const isAddress = (label: string) => /^https?:/i.test(label) || findUrls(label)[0]?.typed === label
 
+const sentences = new Intl.Segmenter('en', { granularity: 'sentence' })
+
+/** The sentence that has a link's text. If that is all it has, the words are in another one, so all of `said` counts. */
+function sentenceWith(label: string, said: string): string {
+  const sentence = [...sentences.segment(said)].find(({ segment }) => segment.includes(label))?.segment.trim() ?? ''
+  return /[\p{L}\p{N}]/u.test(sentence.replace(label, '')) ? sentence : said
+}
+
 /** The words around a link. Its own text stays where the sentence needs it, as in "[Budgets] has the graphs." */
-function sentenceOf({ label, said }: LinkWords): string {
+function remarkOf({ label, said }: LinkWords): string {
   // `said` is cut after 300 characters, which may be before the link.
   const at = said.indexOf(label)
   if (at < 0) return ''

@@ -1,19 +1,23 @@
-import { beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { closeRateLimiters } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
-import { addLinkOfNotes, countLinksToReview, getLinkOfNotes, getLinksOfNotes } from '#lib/notes/links-for-library'
+import { addLinkOfNotes, countLinksToReview, getLinksOfNotes } from '#lib/notes/links-for-library'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { suggestionBody } from '#lib/resources/library/schema'
 import { suggestResource } from '#lib/resources/suggestions/suggestions'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { hideOnBoard, notesOn } from '#tests/support/mentions'
+import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
 
 let olga: Member
 
 beforeEach(async () => {
   olga = await aMember('Olga', 'organizer')
 })
+
+afterAll(closeRateLimiters)
 
 const [one, two] = ['https://example.org/one', 'https://example.org/two']
 
@@ -36,10 +40,19 @@ it('adds a link with its title and sentence, once for two presses', async () => 
   ])
 })
 
-it('adds no link without a title, or from notes that were unpublished', async () => {
-  const { id } = await notesOn('2026-04-01', `- [Budgets](${one})\n- Good graphs: ${two}`)
-  expect(codeOf(await addLinkOfNotes(olga, two))).toBe('no-such-suggestion')
-  expect(await getLinkOfNotes(olga, two)).toMatchObject({ title: '', line: 'Good graphs' })
+it('takes the title of a pasted link from its page, and asks for it if the page can’t be read', async () => {
+  const { url } = await aWebServer((request, response) =>
+    response.writeHead(request.url === '/tea' ? 200 : 404).end('<title>Tea</title>'),
+  )
+  await notesOn('2026-04-01', `- Takeaway: Good graphs: ${url}/tea\n- ${url}/gone`)
+
+  valued(await addLinkOfNotes(olga, `${url}/tea`, onlyLoopback))
+  expect(codeOf(await addLinkOfNotes(olga, `${url}/gone`, onlyLoopback))).toBe('title-needed')
+  expect(await db().resource.findMany()).toMatchObject([{ title: 'Tea', line: 'Good graphs' }])
+})
+
+it('adds no link from notes that were unpublished', async () => {
+  const { id } = await notesOn('2026-04-01', `- [Budgets](${one})`)
 
   await db().notes.update({ where: { eventId: id }, data: { status: 'draft' } })
   expect(codeOf(await addLinkOfNotes(olga, one))).toBe('no-such-suggestion')

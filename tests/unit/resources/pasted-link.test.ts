@@ -71,6 +71,8 @@ it.each([
   ['Budgets', 'Budgets: has the graphs.', 'Budgets', 'has the graphs.'],
   ['Budgets', 'Budgets – The graphs.', 'Budgets', 'The graphs.'],
   ['Budgets', 'A long paragraph that is cut before…', 'Budgets', ''],
+  ['Budgets', 'We argued. Budgets has the graphs. Then we ate.', 'Budgets', 'Budgets has the graphs.'],
+  [url, `It has graphs. ${url}`, '', 'It has graphs.'],
   ['here', 'The graphs are here.', '', 'The graphs are here.'],
   ['[1]', 'It has graphs [1]', '', 'It has graphs [1]'],
   [url, `Good graphs: ${url}`, '', 'Good graphs'],

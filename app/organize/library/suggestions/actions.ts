@@ -1,5 +1,6 @@
 'use server'
 
+import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
@@ -18,11 +19,12 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
   })
 }
 
-/** Adds a link from published notes to the library. */
+/** Adds a link from published notes to the library. One without a title leads to the form. */
 export async function addFromNotes(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, urlBody, {
     command: (actor, { url }) => addLinkOfNotes(actor, url),
-    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'link-added'),
+    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'link-added', sectionOf(form)),
+    refused: (state, { url }) => (state.failure.code === 'title-needed' ? redirect(paths.suggest(url)) : state),
   })
 }
 
@@ -30,7 +32,7 @@ export async function addFromNotes(_before: FormState, form: FormData): Promise<
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, urlBody, {
     command: (actor, { url }) => dismissSuggestedUrl(actor, url),
-    done: () => redirectWithConfirmation(pageOf(form), 'set-aside'),
+    done: () => redirectWithConfirmation(pageOf(form), 'set-aside', sectionOf(form)),
   })
 }
 
@@ -48,3 +50,6 @@ export async function decideFolder(_before: FormState, form: FormData): Promise<
 
 /** Returns to the folder that the organizer is going through, if there is one. */
 const pageOf = (form: FormData) => paths.organizeSuggestions(String(form.get('folder') ?? '') || undefined)
+
+/** Links from notes are far down the page, so their buttons return to them. */
+const sectionOf = (form: FormData) => (form.get('from') === 'notes' ? '#from-notes' : '')

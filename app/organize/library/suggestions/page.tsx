@@ -71,7 +71,7 @@ export default async function SuggestionsPage({
           </Section>
         ) : null}
         {ofNotes.length > 0 ? (
-          <Section title={t('Links from notes')} aside={ofNotes.length}>
+          <Section id="from-notes" title={t('Links from notes')} aside={ofNotes.length}>
             <SuggestedLinksFromNotes links={ofNotes} add={addFromNotes} decline={setAside} />
           </Section>
         ) : null}
