@@ -1,10 +1,7 @@
 import type { Element, Root } from 'hast'
-import { LibraryBig } from 'lucide'
-import type { ComponentProps, ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { Icon } from '#components/ui/icon.tsx'
-import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
-import { libraryLinkClass } from '#lib/notes/topics/view'
+import { Markdown } from '#components/ui/markdown.tsx'
 import type { NotesPart } from '#lib/notes/topics/view-group-blocks-by-label'
 import { labelOfPart, type ShownPart, shownPartsOf } from '#lib/notes/topics/view-shown-parts'
 
@@ -33,7 +30,7 @@ function Part({
 }: Omit<Props, 'parts'> & { part: ShownPart }): ReactNode {
   const { kind, blocks, anchors } = part
   const label = labelOfPart(part, hadClosingRound)
-  const text = <Markdown tree={rootOf(blocks)} shift={shift} components={{ a: NotesLink }} className="entry" />
+  const text = <Markdown tree={rootOf(blocks)} shift={shift} className="entry" />
   if (!label) return <div className={`notes-${kind}`}>{text}</div>
 
   const isTakeaway = kind === 'takeaways' || (kind === 'closing' && !hadClosingRound)
@@ -64,13 +61,5 @@ export function LabeledPart({ label, labelLevel, className, children }: LabeledP
       <Heading className="notes-label">{label}</Heading>
       {children}
     </div>
-  )
-}
-
-function NotesLink({ children, ...rest }: ComponentProps<'a'>): ReactNode {
-  return (
-    <MarkdownLink {...rest}>
-      {rest.className === libraryLinkClass ? <Icon of={LibraryBig} size={15} /> : children}
-    </MarkdownLink>
   )
 }

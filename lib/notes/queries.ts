@@ -35,15 +35,23 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
   if (!mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok) return null
-  const [covered] = (await listCovers(db(), [event.id])).values()
+
+  const [covers, came] = await Promise.all([
+    listCovers(db(), [event.id]),
+    notes.extras.came ?? countAttendance(db(), event.id),
+  ])
+  const covered = covers.get(event.id)
   if (!covered) return null
+
   return {
     event,
     covered,
-    extras: { ...notes.extras, came: notes.extras.came ?? (await countAttendance(db(), event.id)) },
+    extras: { ...notes.extras, came },
     status: notes.status,
     tree: notes.tree,
     publishedAt: notes.publishedAt?.toISOString() ?? null,
+    hadClosingRound: meeting.board === 'closed',
+    boardHasTopics: meeting.boardHasTopics,
     mayEdit: notes.status === 'draft' || mayEditNotes(actor, meeting),
   }
 }

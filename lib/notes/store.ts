@@ -22,7 +22,7 @@ const eventColumns = {
   place: true,
   links: true,
   moderators: { select: { personId: true } },
-  board: { select: { stage: true } },
+  board: { select: { stage: true, _count: { select: { topics: true } } } },
   notes: true,
 } as const satisfies Prisma.EventSelect
 
@@ -32,6 +32,7 @@ export type EventWithNotes = {
   event: NotesEvent
   moderatorIds: string[]
   board: 'before' | 'running' | 'closed' | null
+  boardHasTopics: boolean
   notes: {
     markdown: string
     tree: Root
@@ -70,6 +71,7 @@ function toEventWithNotes(row: EventRow): EventWithNotes {
     },
     moderatorIds: row.moderators.map(({ personId }) => personId),
     board: row.board?.stage ?? null,
+    boardHasTopics: (row.board?._count.topics ?? 0) > 0,
     notes: notes && toNotes(notes),
   }
 }

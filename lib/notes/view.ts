@@ -4,7 +4,7 @@ import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
 import type { MissingItem } from '#lib/notes/text/rules-missing-board-items'
 import { filterTextsContainedIn } from '#lib/notes/text/rules-text-matching'
-import { topicSectionsOf } from '#lib/notes/topics/rules'
+import { topicRangesOf } from '#lib/notes/topics/rules'
 import { isShownAsTopic } from '#lib/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#lib/site/pictures/rules'
 
@@ -43,6 +43,9 @@ export type NotesView = {
   status: NotesStatus
   tree: Root
   publishedAt: string | null
+  /** True once the event's board is closed. */
+  hadClosingRound: boolean
+  boardHasTopics: boolean
   mayEdit: boolean
 }
 
@@ -76,7 +79,7 @@ export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[])
 }
 
 export function topicTitlesOf(tree: Root): string[] {
-  return topicSectionsOf(tree)
+  return topicRangesOf(tree)
     .filter(isShownAsTopic)
     .map(({ title }) => title)
 }

@@ -1,5 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared-statements'
 import { walkIns } from './store-walk-ins.ts'
 
 // The definition of attendance for all counts, lists and email audiences. It has three sources: check-ins, personal
@@ -97,7 +98,7 @@ export const boardDependentAttendance: Prisma.Sql = Prisma.sql`CASE WHEN ${board
 /** An event's attendance; null if it is not over or wasn't counted. */
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {
   const [row] = await tx.$queryRaw<{ came: number | null }[]>`
-    SELECT ${attendanceCount} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+    ${prepared} SELECT ${attendanceCount} AS "came" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row?.came ?? null
 }
 

@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts/mail'
 import type { MailBlock } from '#lib/mail/render-html-and-text'
 import { textOf } from '#lib/markdown/excerpt'
-import { topicSectionsOf } from '#lib/notes/topics/rules'
+import { topicRangesOf } from '#lib/notes/topics/rules'
 import { notesOutlineOf } from '#lib/notes/topics/view-outline'
 import type { NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -25,7 +25,7 @@ const maxNotesLength = 8_000
 function withEventTakeawaysFirst(tree: Root): Root {
   const parts = notesOutlineOf(tree).flatMap((chapter) => chapter.parts)
   const lead = new Set<RootContent>(parts.flatMap(({ kind, blocks }) => (kind === 'closing' ? blocks : [])))
-  const firstTopicAt = topicSectionsOf(tree)[0]?.firstBlock ?? tree.children.length
+  const firstTopicAt = topicRangesOf(tree)[0]?.firstBlock ?? tree.children.length
   const [intro, rest] = [tree.children.slice(0, firstTopicAt), tree.children.slice(firstTopicAt)]
 
   const moved = rest.filter((node) => lead.has(node))

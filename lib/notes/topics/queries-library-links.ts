@@ -6,10 +6,9 @@ import { itemPath, type LibraryItem } from '#lib/resources/library/view-library'
 import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
 import { bareUrlOf } from '#lib/resources/mentions/view-link-targets'
 import { t } from '#lib/translation/t'
-import { libraryLinkClass } from './view.ts'
 import { isElement } from './view-group-blocks-by-label.ts'
 
-/** After each link to another site that is in the library, adds a link to its entry. That link has no text. */
+/** After each link to another site that is in the library, adds a link to its entry. CSS draws it as an icon. */
 export async function addLinksToLibraryEntries(actor: Actor, tree: Root): Promise<Root> {
   const known = await getLinkedLibraryItems(actor, tree)
 
@@ -31,7 +30,7 @@ export async function addLinksToLibraryEntries(actor: Actor, tree: Root): Promis
 
 function linkToEntry(item: LibraryItem): Element {
   const title = t('In our library: {title}', { title: item.title })
-  const properties = { href: itemPath(item), title, ariaLabel: title, className: [libraryLinkClass] }
+  const properties = { href: itemPath(item), title, ariaLabel: title, className: ['notes-library-link'] }
 
   return { type: 'element', tagName: 'a', properties, children: [] }
 }

@@ -17,7 +17,7 @@ export async function getOtherDiscussions(
   tree: Root,
 ): Promise<OtherDiscussions> {
   const titles = [...new Set(notesOutlineOf(tree).flatMap(titlesIn))].slice(0, maxTitles)
-  const subjects = await readSubjects(db(), titles)
+  const subjects = await readSubjects(db(), meeting.id, titles)
 
   const [earlier, later] = await Promise.all([
     listSameSubjectDiscussions(db(), meeting, subjects, 'earlier', 1),

@@ -10,7 +10,10 @@ import {
 import { searchTextOf } from './view-search-text.ts'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
-export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
+export type TopicRange = { title: string; firstBlock: number; lastBlock: number }
+
+/** The same with its text for search. */
+export type Section = TopicRange & { text: string }
 
 const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ').trim()
 
@@ -36,7 +39,7 @@ function isParentHeadingOfTopics(heading: Heading, at: number, all: readonly Hea
 }
 
 /** Splits notes into topics: each top-level heading that names a subject, with the blocks below it. */
-export function topicSectionsOf(tree: Root): Section[] {
+export function topicRangesOf(tree: Root): TopicRange[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isParentHeadingOfTopics(heading, at, all))
@@ -48,7 +51,14 @@ export function topicSectionsOf(tree: Root): Section[] {
   return starts.flatMap((heading, at) => {
     if (heading.level < level || !isTopicHeading(heading)) return []
     const next = starts[at + 1]?.block ?? end
-    const text = searchTextOf(tree.children.slice(heading.block + 1, next))
-    return [{ title: heading.title, text, firstBlock: heading.block, lastBlock: next - 1 }]
+    return [{ title: heading.title, firstBlock: heading.block, lastBlock: next - 1 }]
   })
+}
+
+/** The topics of notes, each with its text for search. */
+export function topicSectionsOf(tree: Root): Section[] {
+  return topicRangesOf(tree).map((range) => ({
+    ...range,
+    text: searchTextOf(tree.children.slice(range.firstBlock + 1, range.lastBlock + 1)),
+  }))
 }

@@ -1,6 +1,7 @@
 import type { RootContent } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared-statements'
 import { subjectMatchCriteria } from './rules-same-subject-match.ts'
 import { topicBlocksColumn, topicItemColumns } from './store-read.ts'
 import type { TopicItem } from './view.ts'
@@ -13,8 +14,11 @@ export type TitleWithSubject = { title: string; subject: string }
 /** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
-export async function readSubjects(tx: Tx, titles: readonly string[]): Promise<TitleWithSubject[]> {
-  return tx.$queryRaw`SELECT title, topic_subject(title) AS "subject" FROM unnest(${titles}::text[]) title`
+/** The subjects of titles in an event's notes. Those of its topics are stored, which saves stemming them again. */
+export async function readSubjects(tx: Tx, eventId: string, titles: readonly string[]): Promise<TitleWithSubject[]> {
+  return tx.$queryRaw`
+    ${prepared} SELECT DISTINCT ON (asked) asked AS "title", coalesce(t."subject", topic_subject(asked)) AS "subject"
+      FROM unnest(${titles}::text[]) asked LEFT JOIN "NotesTopic" t ON t."eventId" = ${eventId}::uuid AND t."title" = asked`
 }
 
 /**
@@ -40,7 +44,7 @@ export async function listSameSubjectDiscussions(
     AND ("day" <> ${meeting.day} OR (${start}, "eventId") ${beyond} (${startOf(ownId)}, ${ownId}))`
 
   const rows = await tx.$queryRaw<(TopicItem & { askedTitle: string })[]>`
-    SELECT asked."title" AS "askedTitle", ${topicItemColumns}
+    ${prepared} SELECT asked."title" AS "askedTitle", ${topicItemColumns}
       FROM jsonb_to_recordset(${JSON.stringify(asked)}::jsonb) asked("title" text, "stems" text[], "parts" text[], "longest" int),
       LATERAL (
         SELECT * FROM (

@@ -2,7 +2,7 @@ import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { isFootnotes } from '#lib/markdown/footnotes'
 import { isHeading } from '#lib/markdown/headings'
 import { factsLine, togetherWithPrefix } from '#lib/notes/text/rules-headings'
-import { topicSectionsOf } from './rules.ts'
+import { topicRangesOf } from './rules.ts'
 import { takeawaysOf } from './view.ts'
 import {
   blockTextOf,
@@ -45,7 +45,7 @@ export function notesOutlineOf(tree: Root): Chapter[] {
     return parts.filter((part) => !closes(part))
   }
 
-  for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree).filter(isShownAsTopic)) {
+  for (const { title, firstBlock, lastBlock } of topicRangesOf(tree).filter(isShownAsTopic)) {
     chapters.push({ topic: null, parts: partsUpTo(firstBlock) })
     from = lastBlock + 1
 

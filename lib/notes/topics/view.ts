@@ -78,6 +78,3 @@ export function topicPageTreeOf([heading, ...blocks]: RootContent[], eventSlug: 
 export function takeawaysOf(tree: Root): string[] {
   return groupBlocksByLabel(tree.children).flatMap(takeawaysIn)
 }
-
-/** The class of a link to a library entry that the notes show as an icon. */
-export const libraryLinkClass = 'notes-library-link'

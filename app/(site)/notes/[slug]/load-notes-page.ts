@@ -1,6 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
 import { getPrivacy } from '#lib/board/privacy'
-import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { localDateOf } from '#lib/dates'
 import { getNextEvent } from '#lib/events/pages/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
@@ -21,10 +20,10 @@ export async function loadNotesPage(actor: Actor, notes: NotesView, event: Event
   const day = localDateOf(new Date(event.startsAt), event.timeZone)
 
   const { text, ...loaded } = await inParallel({
-    text: loadText(actor, notes, day, backlinksPage),
+    others: getOtherDiscussions(actor, { id: event.id, day }, notes.tree),
+    text: loadText(actor, notes, backlinksPage),
     summary: event.summary ? resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` }) : null,
     site: currentSite(),
-    board: getPublicTopicsOfEvent(actor, event.id),
     privacy: getPrivacy(actor, event.id),
     roles: getEventRoles(actor, event.id),
     talks: getPublicTalkTopics(actor, event),
@@ -35,12 +34,8 @@ export async function loadNotesPage(actor: Actor, notes: NotesView, event: Event
   return { ...loaded, ...text, actor, notes, event, day }
 }
 
-async function loadText(actor: Actor, notes: NotesView, day: string, backlinksPage: number) {
+async function loadText(actor: Actor, notes: NotesView, backlinksPage: number) {
   const { tree, backlinks } = await getNotesWithResolvedLinks(actor, notes, backlinksPage)
 
-  return inParallel({
-    backlinks,
-    tree: addLinksToLibraryEntries(actor, tree),
-    others: getOtherDiscussions(actor, { id: notes.event.id, day }, tree),
-  })
+  return { backlinks, tree: await addLinksToLibraryEntries(actor, tree) }
 }

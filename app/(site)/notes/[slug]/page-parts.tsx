@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { boardLinkLabel } from '#components/events/board-link.tsx'
 import { DraftOrCanceledBadge } from '#components/events/draft-or-canceled-badge.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { EventDateTime } from '#components/events/event-date-time.tsx'
@@ -182,12 +181,10 @@ function linkRowsOf({ event, notes: { extras } }: NotesPageData): DetailRow[] {
   return [{ label: t('Links'), value }]
 }
 
-function boardRowsOf({ event, board }: NotesPageData): DetailRow[] {
-  if (!board || board.topics.length === 0) return []
+function boardRowsOf({ event, notes }: NotesPageData): DetailRow[] {
+  if (!notes.boardHasTopics) return []
 
-  // A board that no one closed would otherwise ask for topics or votes.
-  const label = boardLinkLabel({ ...board, stage: 'closed' })
-  return [{ label: t('Board'), value: <TextLink href={paths.board(event.slug)}>{label}</TextLink> }]
+  return [{ label: t('Board'), value: <TextLink href={paths.board(event.slug)}>{t('See the topics')}</TextLink> }]
 }
 
 function guestRowsOf({ actor, event }: NotesPageData): DetailRow[] {

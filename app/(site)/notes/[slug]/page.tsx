@@ -53,8 +53,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   const { slug } = await params
   const query = await searchParams
 
-  const notes = await getCachedNotes(slug)
-  const event = notes && (await getEvent(actor, notes.event.slug))
+  const [notes, event] = await Promise.all([getCachedNotes(slug), getEvent(actor, slug)])
   if (!notes || !event) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
 
   const path = paths.notes(event.slug)
@@ -78,7 +77,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         <NotesPhotos photos={notes.extras.photos} />
         <Aside page={page} />
         <article aria-label={t('Notes from {title}', { title: event.title })}>
-          <RenderedEventNotes tree={page.tree} hadClosingRound={page.board?.stage === 'closed'} others={page.others} />
+          <RenderedEventNotes tree={page.tree} hadClosingRound={notes.hadClosingRound} others={page.others} />
         </article>
         <NeighborMeetingLinks {...page.neighbors} day={page.day} />
         <NextEvent page={page} />
