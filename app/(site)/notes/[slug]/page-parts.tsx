@@ -17,7 +17,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { formatDay, formatDayWithYearIfFar } from '#lib/date-format'
-import { formatPastPlace, isPast, notesReplaceEventPage } from '#lib/events/view'
+import { formatShortPlace, isPast, notesReplaceEventPage } from '#lib/events/view'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -40,7 +40,7 @@ export function Head({ page }: PageProp): ReactNode {
     <header className="notes-head">
       <p className="fact text-muted">
         <time dateTime={page.day}>{formatDay(new Date(event.startsAt), event.timeZone)}</time> ·{' '}
-        <bdi>{formatPastPlace(event)}</bdi>
+        <bdi>{formatShortPlace(event)}</bdi>
         {came ? ` · ${t('{count, plural, one {# came} other {# came}}', { count: came })}` : null}{' '}
         <DraftOrCanceledBadge status={event.status} />
       </p>
