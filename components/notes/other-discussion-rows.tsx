@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { MarkdownLink } from '#components/ui/markdown.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDayBeside } from '#lib/date-format'
 import { discussionPathOf, type OtherDiscussion, type OtherDiscussions } from '#lib/notes/topics/view-other-discussions'
 import { tIn } from '#lib/translation/t'
@@ -29,7 +29,7 @@ export function OtherDiscussionRows({ title, others, labelLevel }: Props): React
 
 function sentenceAbout(discussion: OtherDiscussion, besideDay: string): ReactNode {
   const values = {
-    link: <TextLink href={discussionPathOf(discussion)} />,
+    link: <MarkdownLink href={discussionPathOf(discussion)} />,
     day: formatDayBeside(discussion.day, besideDay),
     words: <bdi>{cutAtWord(discussion.takeaway ?? discussion.title, maxQuoteLength)}</bdi>,
   }

@@ -43,6 +43,11 @@ export async function listSameSubjectDiscussions(
   const isOnSide = Prisma.sql`"day" IS NOT NULL AND "day" ${beyond}= ${meeting.day}
     AND ("day" <> ${meeting.day} OR (${start}, "eventId") ${beyond} (${startOf(ownId)}, ${ownId}))`
 
+  // Checked once, before any lookup. The most read notes are the latest, which have nothing after them.
+  const hasNotesOnSide = Prisma.sql`EXISTS (
+    SELECT FROM "Event" other JOIN "Notes" n ON n."eventId" = other."id" AND n."status" = 'published'
+     WHERE other."date" ${beyond}= ${meeting.day} AND other."id" <> ${ownId})`
+
   const rows = await tx.$queryRaw<(TopicItem & { askedTitle: string })[]>`
     ${prepared} SELECT asked."title" AS "askedTitle", ${topicItemColumns}
       FROM jsonb_to_recordset(${JSON.stringify(asked)}::jsonb) asked("title" text, "stems" text[], "parts" text[], "longest" int),
@@ -57,7 +62,8 @@ export async function listSameSubjectDiscussions(
               AND cardinality(string_to_array("subject", ' ')) <= asked."longest" LIMIT ${maxLongerMatches})
         ) matching ORDER BY "day" ${order}, ${start} ${order}, "id" LIMIT ${limit}
       ) t JOIN "Event" e ON e."id" = t."eventId"
-     WHERE t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
+     WHERE ${hasNotesOnSide}
+       AND t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
        AND asked."title" <> ALL (ARRAY(SELECT "title" FROM "Topic" WHERE "boardId" = ${ownId} AND "takenBack"))
      ORDER BY t."day" ${order}, e."startsAt" ${order}, t."id"`
 
