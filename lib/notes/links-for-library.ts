@@ -15,7 +15,7 @@ import {
   addLinkOnce,
   countWaitingSuggestions,
   getSuggestedLinksOfNotes,
-  lookUpUrlForSuggestionForm,
+  getTitleOfWebPage,
 } from '#lib/resources/suggestions/suggestions'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -58,17 +58,12 @@ export async function addLinkOfNotes(actor: Actor, url: string, reach?: Partial<
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
 
   const link = await getLinkOfNotes(actor, url)
-  const title = link && (link.title || (await fetchTitle(actor, url, reach)))
+  const title = link && (link.title || (await getTitleOfWebPage(actor, url, reach)))
   if (link && title) await transaction((tx) => addLinkOnce(tx, actor, { url, title, line: link.line }))
 
   if (await getResourceByUrl(actor, url)) return ok(null)
   if (link) return fail('invalid', 'title-needed', t('We couldn’t read that page. Enter its title yourself.'))
   return fail('not-found', 'no-such-suggestion', t('That link has changed. Reload the page to see the current ones.'))
-}
-
-async function fetchTitle(actor: Actor, url: string, reach?: Partial<FetchLimits>): Promise<string> {
-  const found = await lookUpUrlForSuggestionForm(actor, url, reach)
-  return found.ok && found.value.is === 'new' ? found.value.values.title : ''
 }
 
 /**
@@ -86,7 +81,7 @@ async function describeLinks(actor: Actor, slug: string, links: readonly LinkNot
 
   // Of a long line, `said` is only the beginning, and its last word may be cut.
   const beginsHiddenLine = (said: string) =>
-    hidden.some((line) => filterTextsContainedIn(line, [said.replace(/\S*$/, '')]).length > 0)
+    hidden.some((line) => filterTextsContainedIn(line, [said.slice(0, said.lastIndexOf(' ') + 1)]).length > 0)
 
   return links.map((link) => {
     const { title, line } = describeLink({ ...link, said: withoutLabel(link.said) })

@@ -143,6 +143,12 @@ export async function lookUpUrlForSuggestionForm(
   return ok({ is: 'new', values: { ...facts, url, title, kind: guessResourceKind(url, title) }, read: title !== '' })
 }
 
+/** The title of a link that isn't in the library, as the form would get it. Empty if its page can't be read. */
+export async function getTitleOfWebPage(actor: Actor, url: string, reach?: Partial<FetchLimits>): Promise<string> {
+  const found = await lookUpUrlForSuggestionForm(actor, url, reach)
+  return found.ok && found.value.is === 'new' ? found.value.values.title : ''
+}
+
 const emptyMetadata: PageMetadata = { title: '', author: '', year: '' }
 
 /** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */

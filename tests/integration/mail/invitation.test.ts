@@ -90,6 +90,8 @@ it('begins every email about an event with title, date and place, and ends with 
   ])
   for (const { text } of mails) {
     expect(text).toMatch(/^\w.*\.\n\nCoffee Chat\nThursday, July 9, .*\nBack room\n\n/)
-    expect(text).toMatch(/\n-- \nTea Chat\nYou got this email because .* write to hello@example\.org\.\n$/)
+    expect(text).toMatch(
+      /\n-- \nTea Chat\n(?:Anyone who has your links .*\n)?You got this email because .* write to hello@example\.org\.\n$/,
+    )
   }
 })
