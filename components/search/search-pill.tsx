@@ -21,6 +21,7 @@ export function SearchPill({ action, label, typed = '', className, children, ...
   return (
     <search className={cx('search-pill', className)}>
       <form method="get" action={action}>
+        {children}
         <LimitedTextInput
           {...input}
           name="q"
@@ -29,7 +30,6 @@ export function SearchPill({ action, label, typed = '', className, children, ...
           defaultValue={typed}
           tooLong={searchTooLongMessage()}
         />
-        {children}
         <button type="submit" aria-label={t('Find')}>
           <Icon of={Search} size={18} />
         </button>

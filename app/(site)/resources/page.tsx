@@ -17,6 +17,7 @@ import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import { parseLibraryQuery } from '#lib/resources/library/schema-library'
 import { hasLibraryFilters, type LibraryFilters, libraryKinds } from '#lib/resources/library/view-library'
+import type { PastedLink } from '#lib/resources/suggestions/rules-pasted-link'
 import { getIsDeletedTag } from '#lib/resources/tags/tags'
 import { t } from '#lib/translation/t'
 import { type LibraryPageData, loadLibraryPage } from './load-library-page.ts'
@@ -50,7 +51,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
   const isFiltered = hasLibraryFilters(listQuery)
   if (library.found === 0 && !isFiltered) return <EmptyLibrary />
 
-  const newUrl = search?.link?.isKnown === false ? search.link.url : null
+  const newLink = search?.link?.isKnown === false ? search.link : null
   return (
     <Page className="max-sm:pt-5">
       <header className="library-head">
@@ -68,14 +69,13 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
         </ButtonLink>
       </header>
       <StartHere items={firstPage?.startHere ?? []} />
-      {newUrl ? <OfferToAdd url={newUrl} typed={listQuery.q ?? newUrl} /> : null}
-      {newUrl && library.found === 0 ? null : <ListAndTags {...data} />}
+      {newLink ? <OfferToAdd {...newLink} /> : null}
+      {newLink && library.found === 0 ? null : <ListAndTags {...data} />}
     </Page>
   )
 }
 
-/** `typed` may have a title before the link. */
-function OfferToAdd({ url, typed }: { url: string; typed: string }): ReactNode {
+function OfferToAdd({ url, title }: PastedLink): ReactNode {
   return (
     <div className="library-offer">
       <div className="min-w-0">
@@ -84,7 +84,7 @@ function OfferToAdd({ url, typed }: { url: string; typed: string }): ReactNode {
           {url}
         </p>
       </div>
-      <ButtonLink href={paths.suggest(typed)}>{t('Add this link')}</ButtonLink>
+      <ButtonLink href={paths.suggest(`${title} ${url}`.trim())}>{t('Add this link')}</ButtonLink>
     </div>
   )
 }

@@ -2,12 +2,12 @@ import type { Actor } from '#lib/auth/actor'
 import { requireRequestContext } from '#lib/http/request-context'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
-import { parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
+import { type PastedLink, parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
 import { type Filter, filterListBySearch } from '#lib/search/queries'
 import { typedSearchText } from '#lib/text'
 
 /** The matches of the library's field. If it had a link, `link` says whether that is in the library. */
-export type LibrarySearch = Filter & { link: { url: string; isKnown: boolean } | null }
+export type LibrarySearch = Filter & { link: (PastedLink & { isKnown: boolean }) | null }
 
 /** Searches the library for words or a link. Has the same rate limit as the search page. */
 export async function searchLibrary(actor: Actor, typed: string): Promise<LibrarySearch | null> {
@@ -18,12 +18,12 @@ export async function searchLibrary(actor: Actor, typed: string): Promise<Librar
   if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message, link: null }
 
   const byWords = await filterListBySearch(actor, typed, ['resource', 'page'])
-  const url = parsePastedLink(typedSearchText.parse(typed))?.url
-  if (!url) return byWords && { ...byWords, link: null }
+  const pasted = parsePastedLink(typedSearchText.parse(typed))
+  if (!pasted) return byWords && { ...byWords, link: null }
 
   // Exact matches stay, since a bare domain is also a search for everything from that website.
   const ids = new Set(byWords?.similar ? [] : byWords?.ids)
-  const id = await getLibraryItemIdByUrl(actor, url)
+  const id = await getLibraryItemIdByUrl(actor, pasted.url)
   if (id) ids.add(id)
-  return { ids, similar: false, problem: null, link: { url, isKnown: id !== null } }
+  return { ids, similar: false, problem: null, link: { ...pasted, isKnown: id !== null } }
 }

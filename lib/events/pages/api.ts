@@ -157,6 +157,7 @@ const seriesDate = z.strictObject({
       title: z.string(),
       status: z.enum(eventStatuses),
       endsAt: time,
+      overAt: time,
       going: count,
       ownFields: z.array(z.enum(settingGroups)),
       ownSettings: z.array(z.enum(ownSettingNames)),

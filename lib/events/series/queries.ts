@@ -88,6 +88,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
           id: event.id,
           title: event.title,
           status: event.status,
+          endsAt: event.endsAt,
           overAt: event.overAt,
           going: going.get(event.id) ?? 0,
           ownFields: settingGroupsOf(ownSettingsOf(event)),

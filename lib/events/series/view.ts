@@ -58,6 +58,7 @@ export type SeriesDate = {
     id: string
     title: string
     status: EventStatus
+    endsAt: Date
     overAt: Date
     going: number
     ownFields: SettingGroup[]
