@@ -48,7 +48,11 @@ export function PastEventsSection({ meetings }: ListProps): ReactNode {
   if (meetings.length === 0) return null
 
   return (
-    <Section title={t('Past events')} aside={<TextLink href={paths.allNotes()}>{t('See all notes')}</TextLink>}>
+    <Section
+      className="notes-list-short"
+      title={t('Past events')}
+      aside={<TextLink href={paths.allNotes()}>{t('See all notes')}</TextLink>}
+    >
       <LatestMeetings meetings={meetings} heading="h3" />
     </Section>
   )

@@ -155,9 +155,10 @@ test('the page of every emailed link has its buttons in the first screen', async
 })
 
 test('Join is in the first screen once the call is open', async ({ page }) => {
+  // Opens the calls of all three reminders, since their emails arrive in any order.
   await site.client.query(
     `UPDATE "Event" SET "startsAt" = now() + interval '5 minutes', "endsAt" = now() + interval '65 minutes'
-      WHERE title = $1 AND "startsAt" BETWEEN now() AND now() + interval '1 day'`,
+      WHERE title = $1 AND "startsAt" BETWEEN now() AND now() + interval '6 days'`,
     [longEvent.title],
   )
   const ofReminders = links.filter(({ kind, url }) => kind === 'event-reminder' && pageKindOf(url) !== 'seat')

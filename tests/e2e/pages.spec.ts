@@ -55,7 +55,7 @@ const flat = (text: string) =>
     .replace(/\s+/g, ' ')
     .replace(readersTime, ' ')
     .replaceAll(' (at) ', '@')
-    .replace('this? Copy link', 'this? Share')
+    .replace('Copy link', 'Share')
     .replace(/ +/g, ' ')
     .trim()
 
