@@ -4,7 +4,7 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDate, formatMonthAndDay, formatShortMonthAndDay, isFarAhead } from '#lib/date-format'
-import { topicAnchorOf } from '#lib/notes/topics/view'
+import { topicInNotesPath } from '#lib/notes/topics/view'
 import { type ListedMeeting, type MeetingDetails, splitLatestFromOlder } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -123,7 +123,7 @@ function TopicsWithTakeaways({ meeting: { slug, topics } }: { meeting: ListedMee
     <ul className="notes-list-topics">
       {shown.map((topic) => (
         <li key={topic.slug} dir={directionOf(topic.title)}>
-          <TextLink href={`${paths.notes(slug)}#${topicAnchorOf(topic.slug)}`} className="card-link static">
+          <TextLink href={topicInNotesPath(slug, topic.slug)} className="card-link static">
             {cutAtWord(topic.title, maxTopicLength)}
           </TextLink>
           {topic.takeaway ? (

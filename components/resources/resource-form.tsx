@@ -5,15 +5,15 @@ import { serializeInitialFormValues } from '#components/organize/edit-conflict.t
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
-import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
-import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
 import { StartHereField } from './library-start-here-field.tsx'
 import { TagField } from './tag-field.tsx'
+import { TypeAuthorAndYearFields } from './type-author-and-year-fields.tsx'
 
 const scope = 'resource'
 
@@ -60,18 +60,7 @@ export function ResourceForm({ who, action, values, existingTags, button }: Prop
         optional
         placeholder="https://"
       />
-      <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
-        {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-        <Select key={typed.kind} {...field('kind')} label={t('Type')}>
-          {resourceKindOrder.map((kind) => (
-            <option key={kind} value={kind}>
-              {resourceKinds()[kind].one}
-            </option>
-          ))}
-        </Select>
-        <TextInput {...field('author')} label={t('Author')} optional />
-        <TextInput {...field('year')} label={t('Year')} optional inputMode="numeric" autoComplete="off" />
-      </div>
+      <TypeAuthorAndYearFields field={field} typed={typed} />
       <TextArea {...field('line')} label={t('Why is it worth it?')} optional hint={t('One sentence.')} rows={2} />
       <TagField {...field('tags')} existing={existingTags} />
       <TextArea

@@ -4,12 +4,12 @@ import type { ReactNode } from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
-import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
+import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
 import { t } from '#lib/translation/t'
 import { TagField } from './tag-field.tsx'
+import { TypeAuthorAndYearFields } from './type-author-and-year-fields.tsx'
 
 const scope = 'resource'
 
@@ -40,18 +40,7 @@ export function SuggestionForm({ who, action, values, existingTags, button }: Pr
         <summary>{t('Tags and details')}</summary>
         <div className="grid gap-6 py-3">
           <TagField {...field('tags')} existing={existingTags} />
-          <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
-            {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-            <Select key={typed.kind} {...field('kind')} label={t('Type')}>
-              {resourceKindOrder.map((kind) => (
-                <option key={kind} value={kind}>
-                  {resourceKinds()[kind].one}
-                </option>
-              ))}
-            </Select>
-            <TextInput {...field('author')} label={t('Author')} optional />
-            <TextInput {...field('year')} label={t('Year')} optional inputMode="numeric" autoComplete="off" />
-          </div>
+          <TypeAuthorAndYearFields field={field} typed={typed} />
           {/* Not `required`: a browser can't point to an empty field in a closed fold. */}
           <TextInput {...field('url')} inputMode="url" autoCapitalize="none" label={t('Web address')} />
         </div>

@@ -308,8 +308,8 @@ export function matchCountSql(query: Query, who: Searcher, compiled: string): Pr
 }
 
 /**
- * SQL: what was said about a subject counts more than an event or a proposed topic that names it. The weight is over 2,
- * because `ts_rank` counts a word as typed ("retries") twice as much as another form of it ("retry").
+ * SQL: a factor that ranks topics of published notes above events and proposed topics. It is over 2, because `ts_rank`
+ * scores an exact match ("retries") twice as high as another form of the word ("retry").
  */
 const weightOfKind = Prisma.sql`CASE WHEN ${isDiscussion} THEN 2.1 ELSE 1 END`
 

@@ -91,20 +91,20 @@ function endOfPart(blocks: readonly Element[], at: number): number {
 
 const label = /^([\p{L} -]{4,30}):\s+/u
 
+const partKindOfPrefix = (words: string) => partKindOfLabel(label.exec(words)?.[1] ?? '')
+
 function partKindOfLinePrefix(line: Element): NotesPart['kind'] | undefined {
   const words = blockTextOf(line)
-  return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
+  return /^[☐☑] /.test(words) ? 'actions' : partKindOfPrefix(words)
 }
 
 /** A line's words without a label such as "Decision:", or a checkbox. */
 export function withoutLabel(words: string): string {
-  const [prefix = '', name = ''] = label.exec(words) ?? []
-  return partKindOfLabel(name) ? words.slice(prefix.length) : words.replace(/^[☐☑] /, '')
+  return words.replace(partKindOfPrefix(words) ? label : /^[☐☑] /, '')
 }
 
 /** Whether a line starts with a label, such as "Decision:". */
-export const hasLabelPrefix = (line: Element): boolean =>
-  partKindOfLabel(label.exec(blockTextOf(line))?.[1] ?? '') !== undefined
+export const hasLabelPrefix = (line: Element): boolean => partKindOfPrefix(blockTextOf(line)) !== undefined
 
 /** The items of a bulleted list, or the lines of a paragraph. Other blocks have none. */
 export function linesOf(block: Element): Element[] {

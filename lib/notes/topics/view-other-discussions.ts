@@ -1,9 +1,8 @@
 import type { Element, ElementContent } from 'hast'
 import { formatDayBeside } from '#lib/date-format'
 import { votesSuffix } from '#lib/notes/text/rules-headings'
-import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { type TopicItem, topicAnchorOf } from './view.ts'
+import { type TopicItem, topicInNotesPath } from './view.ts'
 import { blockTextOf, isElement, isList } from './view-group-blocks-by-label.ts'
 import type { Chapter } from './view-outline.ts'
 
@@ -17,8 +16,7 @@ export type OtherDiscussions = {
   later: ReadonlyMap<string, OtherDiscussion>
 }
 
-export const discussionPathOf = ({ event, slug }: TopicItem): string =>
-  `${paths.notes(event.slug)}#${topicAnchorOf(slug)}`
+export const discussionPathOf = ({ event, slug }: TopicItem): string => topicInNotesPath(event.slug, slug)
 
 /** The titles of a chapter's topic, and of those that it lists as not reached. */
 export function titlesIn({ topic, parts }: Chapter): string[] {

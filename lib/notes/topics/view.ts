@@ -31,6 +31,10 @@ export type TopicPage = TopicItem & {
 
 export const topicAnchorOf = (slug: string): string => `s-${slug}`
 
+/** The path of a topic's heading on the page of its notes. */
+export const topicInNotesPath = (eventSlug: string, slug: string): string =>
+  `${paths.notes(eventSlug)}#${topicAnchorOf(slug)}`
+
 /** Adds ids to the headings of notes. If `eventSlug` is given, also links each topic's heading to its page. */
 export function withHeadingAnchors(
   tree: Root,

@@ -14,7 +14,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/http/current-request'
 import { getTopic } from '#lib/notes/topics/queries'
 import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
-import { type TopicItem, topicAnchorOf } from '#lib/notes/topics/view'
+import { type TopicItem, topicInNotesPath } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
@@ -74,7 +74,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
           <BackLink
             to={[
               [t('Notes'), paths.allNotes()],
-              [event.title, `${paths.notes(event.slug)}#${topicAnchorOf(slug)}`],
+              [event.title, topicInNotesPath(event.slug, slug)],
             ]}
           />
         }
