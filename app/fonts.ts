@@ -1,6 +1,6 @@
 import localFont from 'next/font/local'
 
-// Each font has two files: Latin, and Latin Extended, which browsers load only if the page needs it. Only the fonts for
+// Each font has files for Latin and for Latin Extended. Browsers load only those that a page needs. Only the fonts for
 // headings and text are preloaded. next/font requires literals, hence the repetition.
 // lib/cli/serve/fonts.ts generates the files in .cache. To use another weight of those fonts, add it there.
 
@@ -51,9 +51,11 @@ const textExt = localFont({
 })
 
 const monoLatin = localFont({
-  src: '../node_modules/.cache/fonts/mono.woff2',
+  src: [
+    { path: '../node_modules/.cache/fonts/mono.woff2', weight: '400' },
+    { path: '../node_modules/.cache/fonts/mono-bold.woff2', weight: '600 700' },
+  ],
   variable: '--font-mono-latin',
-  weight: '300 700',
   display: 'swap',
   preload: false,
   fallback: ['monospace'],
@@ -74,16 +76,10 @@ const monoExt = localFont({
 
 const proseLatin = localFont({
   src: [
-    {
-      path: '../node_modules/@fontsource-variable/newsreader/files/newsreader-latin-wght-normal.woff2',
-      weight: '200 800',
-      style: 'normal',
-    },
-    {
-      path: '../node_modules/@fontsource-variable/newsreader/files/newsreader-latin-wght-italic.woff2',
-      weight: '200 800',
-      style: 'italic',
-    },
+    { path: '../node_modules/.cache/fonts/prose.woff2', weight: '400', style: 'normal' },
+    { path: '../node_modules/.cache/fonts/prose-bold.woff2', weight: '650', style: 'normal' },
+    { path: '../node_modules/.cache/fonts/prose-italic.woff2', weight: '400', style: 'italic' },
+    { path: '../node_modules/.cache/fonts/prose-bold-italic.woff2', weight: '650', style: 'italic' },
   ],
   variable: '--font-prose-latin',
   display: 'swap',
