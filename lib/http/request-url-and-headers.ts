@@ -18,3 +18,11 @@ export function headerOf(request: Pick<IncomingMessage, 'headers'>, name: string
   const value = request.headers[name]
   return typeof value === 'string' ? value : null
 }
+
+/** Whether Accept-Encoding names this encoding, and doesn't refuse it with `q=0`. */
+export function acceptsEncoding(request: Pick<IncomingMessage, 'headers'>, encoding: string): boolean {
+  return (headerOf(request, 'accept-encoding') ?? '').split(',').some((entry) => {
+    const [name, weight = 'q=1'] = entry.split(';').map((part) => part.trim().toLowerCase())
+    return name === encoding && Number(weight.slice('q='.length)) > 0
+  })
+}

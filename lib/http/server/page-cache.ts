@@ -5,6 +5,7 @@ import type { Theme } from '#lib/http/color-themes'
 import { matchesEtag } from '#lib/http/feed-response'
 import { hasInvitationCookie } from '#lib/http/invitation-cookie'
 import type { RequestContext } from '#lib/http/request-context'
+import { acceptsEncoding } from '#lib/http/request-url-and-headers'
 import { themeOf } from '#lib/http/theme-cookie'
 import { isTrackingParameter } from '#lib/tracking'
 import { NonceText } from './gzip-with-nonce.ts'
@@ -137,7 +138,7 @@ function sendCachedPage(request: IncomingMessage, response: ServerResponse, page
   if (etag && matchesEtag(request.headers['if-none-match'], etag)) return void response.writeHead(304).end()
   let { body } = page
   if (body instanceof NonceText) {
-    const zipped = /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(request.headers['accept-encoding']))
+    const zipped = acceptsEncoding(request, 'gzip')
     if (zipped) response.setHeader('Content-Encoding', 'gzip')
     body = body[zipped ? 'gzipped' : 'plain'](Buffer.from(nonce))
   }

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
-import { pathOf } from '#lib/http/request-url-and-headers'
+import { brotliCompress, gzip } from 'node:zlib'
+import { acceptsEncoding, pathOf } from '#lib/http/request-url-and-headers'
 
 // Not translated in this file: it answers requests for scripts and styles.
 
@@ -22,7 +22,10 @@ const compressible = new Set(['.js', '.css', '.svg'])
 /** A file below /_next/static/, without `..` segments. */
 const staticPathPattern = /^\/_next\/(static(?:\/(?!\.)[\w.~[\]-]+)+)$/
 
-type StaticFile = { type: string; plain: Buffer; gzipped: Buffer | null }
+/** The encodings of a compressible file, the smallest first. */
+const encodings = ['br', 'gzip'] as const
+
+type StaticFile = { type: string; plain: Buffer; compressed: { [Name in (typeof encodings)[number]]?: Buffer } }
 
 /** Answers requests below /_next/static/; resolves to false for others. */
 export type StaticFileHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
@@ -64,27 +67,46 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
   }
 }
 
-async function loadStaticFile(file: string): Promise<StaticFile> {
-  const plain = await readFile(file)
-  const end = extname(file)
-  const gzipped = compressible.has(end) ? await promisify(gzip)(plain) : null
-  return { type: contentTypes[end] ?? 'application/octet-stream', plain, gzipped }
+async function loadStaticFile(path: string): Promise<StaticFile> {
+  const extension = extname(path)
+  const type = contentTypes[extension] ?? 'application/octet-stream'
+  const file: StaticFile = { type, plain: await readFile(path), compressed: {} }
+  if (!compressible.has(extension)) return file
+
+  file.compressed.gzip = await promisify(gzip)(file.plain)
+  addBrotliLater(file)
+  return file
+}
+
+let brotliQueue = Promise.resolve()
+
+/**
+ * Brotli takes up to a second for a file, so clients get gzip until it is done. Files take turns, or they would occupy
+ * all the threads that Node also reads files and compresses pages with.
+ */
+function addBrotliLater(file: StaticFile): void {
+  brotliQueue = brotliQueue
+    .then(async () => {
+      file.compressed.br = await promisify(brotliCompress)(file.plain)
+    })
+    .catch(() => undefined)
 }
 
 /** All files share one ETag, because the content at a URL never changes. */
 const etag = 'W/"1"'
 
-function sendStaticFile({ method, headers }: IncomingMessage, response: ServerResponse, file: StaticFile): void {
+function sendStaticFile(request: IncomingMessage, response: ServerResponse, file: StaticFile): void {
   response.setHeader('Cache-Control', 'public, max-age=31536000, immutable')
   response.setHeader('ETag', etag)
-  if (file.gzipped) response.setHeader('Vary', 'Accept-Encoding')
-  if (headers['if-none-match'] === etag) {
+  if (file.compressed.gzip) response.setHeader('Vary', 'Accept-Encoding')
+  if (request.headers['if-none-match'] === etag) {
     response.writeHead(304).end()
     return
   }
-  const gzipped = /\bgzip\b/.test(String(headers['accept-encoding'])) ? file.gzipped : null
-  const body = gzipped ?? file.plain
-  if (gzipped) response.setHeader('Content-Encoding', 'gzip')
+
+  const encoding = encodings.find((name) => file.compressed[name] && acceptsEncoding(request, name))
+  const body = (encoding && file.compressed[encoding]) ?? file.plain
+  if (encoding) response.setHeader('Content-Encoding', encoding)
   response.writeHead(200, { 'content-type': file.type, 'content-length': body.length })
-  response.end(method === 'HEAD' ? undefined : body)
+  response.end(request.method === 'HEAD' ? undefined : body)
 }

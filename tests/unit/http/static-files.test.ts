@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
+import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { makeStaticFileHandler } from '#lib/http/server/static-files'
 
@@ -16,6 +16,7 @@ beforeAll(async () => {
   builds = mkdtempSync(join(tmpdir(), 'quorum-static-'))
   const files = {
     'new/static/chunks/a.js': script,
+    'new/static/chunks/later.js': script,
     'new/static/media/b.woff2': 'font',
     'old/static/chunks/c.css': 'p {}',
   }
@@ -54,6 +55,16 @@ it('compresses scripts for clients that read gzip, and no fonts', async () => {
   const small = { ...plain, encoding: 'gzip', length: gzipSync(script).length }
   expect(await ask('chunks/a.js', { 'accept-encoding': 'gzip, deflate' })).toEqual(small)
   expect(await ask('media/b.woff2')).toMatchObject({ encoding: undefined, text: 'font' })
+})
+
+it('sends Brotli once it is ready, unless the client refuses it', async () => {
+  const brotli = { encoding: 'br', length: brotliCompressSync(script).length, text: script }
+  const askWith = (encodings: string) => ask('chunks/later.js', { 'accept-encoding': encodings })
+
+  expect(await askWith('gzip, deflate, br')).toMatchObject({ encoding: 'gzip', text: script })
+  await expect.poll(() => askWith('gzip, deflate, br'), { timeout: 30_000 }).toMatchObject(brotli)
+  expect(await askWith('GZIP;q=0.5, br; q=0')).toMatchObject({ encoding: 'gzip' })
+  expect(await askWith('gzip;q=0.0')).toMatchObject({ encoding: undefined })
 })
 
 it('serves files of earlier builds, refuses unknown ones, and leaves pages to Next', async () => {
