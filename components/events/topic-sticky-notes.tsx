@@ -1,6 +1,6 @@
-import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
+import { Link } from '#components/ui/link.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -57,9 +57,5 @@ export function TopicStickyNotes({ slug, isOver, topics, waiting }: Props): Reac
 function NoteBody({ href, children }: { href: string | null; children: ReactNode }): ReactNode {
   if (!href) return <div>{children}</div>
 
-  return (
-    <Link href={href} prefetch={false}>
-      {children}
-    </Link>
-  )
+  return <Link href={href}>{children}</Link>
 }

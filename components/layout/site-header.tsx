@@ -1,11 +1,11 @@
 import { Menu, Search } from 'lucide'
-import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
+import { Link } from '#components/ui/link.tsx'
 import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { perLanguage } from '#lib/language'
@@ -96,7 +96,6 @@ function SiteLogoAndName({ name, logoUrl }: { name: string; logoUrl: string | nu
   return (
     <Link
       href={paths.home()}
-      prefetch={false}
       className="relative flex min-h-11 min-w-0 items-center gap-2 text-ink no-underline sm:gap-3"
     >
       <CommunityLogo url={logoUrl} className="h-9" />

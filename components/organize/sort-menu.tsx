@@ -1,9 +1,9 @@
 'use client'
 
 import { Check, ChevronDown } from 'lucide'
-import Link from 'next/link'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
+import { Link } from '#components/ui/link.tsx'
 import { t } from '#lib/translation/t'
 
 export type SortOrder = { label: string; href: string; current: boolean }
@@ -26,7 +26,6 @@ export function SortMenu({ orders }: { orders: readonly SortOrder[] }): ReactNod
           <Link
             key={href}
             href={href}
-            prefetch={false}
             scroll={false}
             aria-current={current ? 'true' : undefined}
             className="popup-item justify-between gap-4"

@@ -1,7 +1,7 @@
-import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
+import { Link } from '#components/ui/link.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'

@@ -1,7 +1,7 @@
-import Link from 'next/link'
 import type { ComponentProps, ReactNode } from 'react'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
+import { Link } from './link.tsx'
 import { LinkProgress } from './nav-link.tsx'
 
 type LinkProps = Pick<
@@ -42,7 +42,7 @@ export function ButtonLink({
       </a>
     )
   return (
-    <Link href={href} prefetch={false} className={classes} {...rest}>
+    <Link href={href} className={classes} {...rest}>
       {children}
       <LinkProgress />
     </Link>

@@ -1,10 +1,10 @@
 import { X } from 'lucide'
-import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
+import { Link } from './link.tsx'
 import { LinkProgress } from './nav-link.tsx'
 
 type ChipsProps = { label?: string; className?: string | undefined; children: ReactNode }
@@ -31,7 +31,6 @@ export function Chip({ href, current = false, removable = false, count, children
     <li className="flex min-w-0">
       <Link
         href={href}
-        prefetch={false}
         aria-current={current ? 'page' : undefined}
         className={cx('chip', (current || removable) && 'chip-on')}
       >

@@ -1,8 +1,8 @@
 'use client'
 
 import { Menu } from '@base-ui/react/menu'
-import Link from 'next/link'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { Link } from './link.tsx'
 import { LinkProgress } from './nav-link.tsx'
 
 type Props = {
@@ -35,7 +35,7 @@ export default function LinkMenu({ anchor, open, onOpenChange, links, last, labe
                 closeOnClick
                 className="popup-item"
                 render={
-                  <Link href={href} prefetch={false}>
+                  <Link href={href}>
                     {words}
                     <LinkProgress />
                   </Link>

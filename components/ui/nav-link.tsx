@@ -1,9 +1,10 @@
 'use client'
 
-import Link, { useLinkStatus } from 'next/link'
+import { useLinkStatus } from 'next/link'
 import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
 import { BusyDots } from './busy-dots.tsx'
+import { Link } from './link.tsx'
 
 /** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
 export function LinkProgress(): ReactNode {
@@ -28,7 +29,7 @@ export function NavLink({ href, current, className, children }: Props): ReactNod
   const here = current === undefined || path === href ? ariaCurrentOf(path, href) : current || undefined
   const classes = className ? `nav-link ${className}` : 'nav-link'
   return (
-    <Link href={href} prefetch={false} aria-current={here} onClick={closeMenu} className={classes}>
+    <Link href={href} aria-current={here} onClick={closeMenu} className={classes}>
       {children}
       <LinkProgress />
     </Link>

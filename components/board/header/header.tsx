@@ -1,7 +1,6 @@
 'use client'
 
 import { Menu, Share, Users } from 'lucide'
-import Link from 'next/link'
 import type { ReactNode } from 'react'
 import { BoardMessage } from '#components/board/bar/message.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
@@ -18,6 +17,7 @@ import { useTableComponents } from '#components/board/tables/lazy-split-room-com
 import { Avatars } from '#components/ui/avatar.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
+import { Link } from '#components/ui/link.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { Id, Phase } from '#lib/board/model/state'
@@ -77,7 +77,6 @@ function LogoLink(): ReactNode {
   return (
     <Link
       href={practice ? paths.home() : paths.event(slug)}
-      prefetch={false}
       className="board-logo relative"
       aria-label={practice ? t('Home') : t('Event page: {title}', { title })}
     >

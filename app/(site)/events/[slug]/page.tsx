@@ -12,10 +12,12 @@ import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
 import { Badge } from '#components/ui/badge.tsx'
+import { LoadWhenIdle } from '#components/ui/prefetch/load-when-idle.tsx'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
 import { isPublicEvent } from '#lib/events/rules-status'
 import { eventDescriptionExcerptOf, notesReplaceEventPage } from '#lib/events/view'
+import { boardPageFiles } from '#lib/http/board-page-files'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { paths } from '#lib/paths'
@@ -88,6 +90,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         <Links page={page} />
         {over ? <Subscribe page={page} /> : null}
       </EventPageLayout>
+      {over ? null : <LoadWhenIdle files={boardPageFiles()} />}
     </Page>
   )
 }

@@ -1,0 +1,39 @@
+/**
+ * Calls `onChange` when this browser sends a change, in any tab, and when that request ends.
+ * It wraps `fetch`, which server actions use too, so that no feature has to report its changes. Returns a function that
+ * stops watching.
+ */
+export function watchOwnChanges(onChange: () => void): () => void {
+  let isWatching = true
+  const otherTabs = new BroadcastChannel('own-changes')
+  otherTabs.onmessage = onChange
+
+  function report(): void {
+    if (!isWatching) return
+
+    onChange()
+    otherTabs.postMessage(null)
+  }
+
+  // For forms that the browser sends itself.
+  function reportPostedForm({ target }: SubmitEvent): void {
+    if (target instanceof HTMLFormElement && target.getAttribute('method')?.toUpperCase() === 'POST') report()
+  }
+
+  const plainFetch = window.fetch
+  window.fetch = (input, init) => {
+    const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
+    if (['GET', 'HEAD'].includes(method.toUpperCase())) return plainFetch(input, init)
+
+    report()
+    return plainFetch(input, init).finally(report)
+  }
+  window.addEventListener('submit', reportPostedForm, true)
+
+  return () => {
+    isWatching = false
+    window.fetch = plainFetch
+    window.removeEventListener('submit', reportPostedForm, true)
+    otherTabs.close()
+  }
+}

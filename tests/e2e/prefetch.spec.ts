@@ -1,0 +1,187 @@
+import { expect, type Locator, type Page, type Request } from '@playwright/test'
+import { paths } from '#lib/paths'
+import { test } from '#tests/support/browser'
+import { aMeeting } from '#tests/support/dump'
+import { saveSeatButton } from '#tests/support/guest'
+import { freshAddress } from '#tests/support/site'
+
+const pathOf = (request: Request) => new URL(request.url()).pathname
+
+/** Whether the router asks for the content of this page. Before a prefetch, it may also ask for the page's structure. */
+const asksFor = (path: string) => (request: Request) =>
+  pathOf(request) === path && 'rsc' in request.headers() && !('next-router-prefetch' in request.headers())
+
+function recordRequests(page: Page): Request[] {
+  const requests: Request[] = []
+  page.on('request', (request) => requests.push(request))
+  return requests
+}
+
+/** Does something to a link, and waits until its page has been fetched. */
+async function prefetch(link: Locator, act = () => link.hover()): Promise<void> {
+  const path = String(await link.getAttribute('href'))
+  const [request] = await Promise.all([link.page().waitForRequest(asksFor(path)), act()])
+
+  // Chromium sometimes reports a response that was read as a stream as aborted, so `requestfinished` may not come.
+  await link.page().waitForFunction((url) => performance.getEntriesByName(url).length > 0, request.url())
+}
+
+/** Follows a link, and counts the requests for its page. */
+async function countRequestsOfClick(link: Locator): Promise<number> {
+  const path = String(await link.getAttribute('href'))
+  const requests = recordRequests(link.page())
+
+  await link.click()
+  await expect(link.page()).toHaveURL(path)
+  return requests.filter(asksFor(path)).length
+}
+
+const menuLink = (page: Page, name: string) => page.getByRole('banner').getByRole('link', { name, exact: true })
+const sendChange = (page: Page) =>
+  page.evaluate(async (path) => void (await fetch(path, { method: 'POST' })), paths.api.theme())
+
+for (const event of ['hover', 'focus', 'touch'] as const)
+  test(`after ${event}, a click needs no request for its page`, async ({ page }) => {
+    await page.goto(paths.about())
+    const link = menuLink(page, 'Notes')
+    const act = { hover: () => link.hover(), focus: () => link.focus(), touch: () => link.dispatchEvent('touchstart') }
+
+    await prefetch(link, act[event])
+    expect(await countRequestsOfClick(link)).toBe(0)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+  })
+
+test('a prefetched page is not shown after 30 seconds', async ({ page }) => {
+  await page.goto(paths.about())
+  const link = menuLink(page, 'Notes')
+  await prefetch(link, () => link.focus())
+
+  await page.clock.setSystemTime(Date.now() + 31_000)
+  const asked = page.waitForRequest(asksFor(paths.allNotes()))
+  await page.keyboard.press('Enter')
+  await asked
+})
+
+test('a change by fetch discards a prefetched page', async ({ page }) => {
+  await page.goto(paths.about())
+  await prefetch(menuLink(page, 'Notes'))
+
+  await sendChange(page)
+  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
+})
+
+test('a form in another tab discards it', async ({ page, context }) => {
+  const event = await aMeeting('A form after a prefetch')
+  const other = await context.newPage()
+  await other.goto(paths.event(event.slug))
+  await other.getByLabel('Your name').fill('Ada')
+  await other.getByLabel('Email').fill(freshAddress('ada'))
+
+  await page.goto(paths.about())
+  await prefetch(menuLink(page, 'Notes'))
+  const heard = await page.evaluateHandle(() => {
+    const channel = new BroadcastChannel('own-changes')
+    return { message: new Promise((resolve) => channel.addEventListener('message', () => resolve(null))) }
+  })
+
+  await saveSeatButton(other).click()
+  await heard.evaluate(({ message }) => message)
+  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
+})
+
+test('a quick click has its page rendered once', async ({ page }) => {
+  await page.goto(paths.about())
+  const requests = recordRequests(page)
+
+  // The answer about the page's structure comes after the click, and before the click's own answer.
+  const clicked = Promise.withResolvers<void>()
+  await page.route('**/notes?_rsc=*', async (route) => {
+    if (asksFor(paths.allNotes())(route.request())) {
+      clicked.resolve()
+      await page.waitForFunction(() => performance.getEntries().some(({ name }) => name.includes('/notes?_rsc=')))
+    } else await clicked.promise
+    await route.continue()
+  })
+
+  await menuLink(page, 'Notes').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+  expect(requests.filter(asksFor(paths.allNotes()))).toHaveLength(1)
+})
+
+test('a change discards a page that is still on its way', async ({ page }) => {
+  const rendered = Promise.withResolvers<void>()
+  const changed = Promise.withResolvers<void>()
+  await page.route('**/notes?_rsc=*', async (route) => {
+    const response = await route.fetch()
+    if (asksFor(paths.allNotes())(route.request())) {
+      rendered.resolve()
+      await changed.promise
+    }
+    await route.fulfill({ response })
+  })
+  await page.goto(paths.about())
+
+  const fetched = prefetch(menuLink(page, 'Notes'))
+  await rendered.promise
+  await sendChange(page)
+  changed.resolve()
+  await fetched
+  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
+})
+
+test('a page that was shown before a change is not shown again', async ({ page }) => {
+  await page.goto(paths.allNotes())
+  await menuLink(page, 'About').click()
+  await expect(page).toHaveURL(paths.about())
+
+  await sendChange(page)
+  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
+})
+
+test('a link works after its prefetch has failed', async ({ page, context }) => {
+  await page.goto(paths.about())
+  await context.setOffline(true)
+  await Promise.all([page.waitForEvent('requestfailed'), menuLink(page, 'Notes').hover()])
+  await context.setOffline(false)
+
+  await menuLink(page, 'Notes').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+})
+
+const boardLink = (page: Page) => page.getByRole('link', { name: 'Propose a topic' }).first()
+const scriptLoadedAhead = 'head script[fetchpriority=low]'
+
+test('an idle event’s page loads the board’s scripts, and never the board', async ({ page }) => {
+  const event = await aMeeting('Scripts ahead')
+  const before = recordRequests(page)
+  await page.goto(paths.event(event.slug))
+  await expect(page.locator(scriptLoadedAhead).first()).toBeAttached()
+
+  await boardLink(page).focus()
+  await prefetch(menuLink(page, 'Notes'))
+  expect(before.map(pathOf).filter((path) => path.includes('/board'))).toEqual([])
+
+  const loadedAhead = before.map(pathOf)
+  const after = recordRequests(page)
+  await boardLink(page).click()
+  await expect(page.locator('.board')).toBeVisible()
+  const files = after.map(pathOf).filter((path) => /\.(?:js|css)$/.test(path))
+  expect(files.filter((path) => !loadedAhead.includes(path))).toEqual([])
+})
+
+test('the board opens after its scripts have failed to load ahead', async ({ page }) => {
+  const event = await aMeeting('Scripts that failed')
+  await page.addInitScript(() => {
+    Object.assign(window, { requestIdleCallback: (work: unknown) => Object.assign(window, { becomeIdle: work }) })
+  })
+  await page.goto(paths.event(event.slug))
+  await page.waitForFunction('window.becomeIdle')
+
+  await page.route('**/_next/static/**', (route) => route.abort())
+  const failed = page.waitForEvent('requestfailed', (request) => request.resourceType() === 'script')
+  await Promise.all([failed, page.evaluate('becomeIdle()')])
+  await page.unrouteAll({ behavior: 'wait' })
+
+  await boardLink(page).click()
+  await expect(page.locator('.board')).toBeVisible()
+})
