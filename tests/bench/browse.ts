@@ -21,10 +21,11 @@ export async function openBrowser({ stops }: Bench): Promise<Browser> {
 }
 
 /** Loads a URL on a simulated slow phone with an empty cache. Rejects unless the status is 200. */
-export async function loadCold(browser: Browser, address: string): Promise<Load> {
+export async function loadCold(browser: Browser, address: string, initScript?: () => void): Promise<Load> {
   const context = await browser.newContext({ ...devices['Pixel 7'] })
   try {
     await context.addInitScript(watchPaint)
+    if (initScript) await context.addInitScript(initScript)
     const page = await context.newPage()
     const wire = await throttle(context, page, true)
     const answer = await page.goto(address, { waitUntil: 'load' })
@@ -53,6 +54,11 @@ export async function throttle(context: BrowserContext, page: Page, line: boolea
   if (line) await session.send('Network.emulateNetworkConditions', { offline: false, ...slow4g })
   await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   return () => bytes / 1024
+}
+
+/** Turns on Save-Data, under which a page loads only what it needs itself. Runs in the page before its own scripts. */
+export function loadNothingAhead(): void {
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } })
 }
 
 /** Runs in the page before its own scripts. */

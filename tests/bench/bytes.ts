@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { type Browser, type BrowserContext, chromium } from '@playwright/test'
 import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
+import { loadNothingAhead } from '#tests/bench/browse'
 import { exchange } from '#tests/bench/client'
 import { emptyPage } from '#tests/bench/pages'
 import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
@@ -36,7 +37,7 @@ export async function measureBytes(bench: Bench): Promise<Findings> {
   return {
     rows,
     notes: [
-      'JavaScript: every script that Chromium requests until a second passes without a request, including prefetched ones, each ' +
+      'JavaScript: every script that Chromium requests until a second passes without a request, with nothing loaded ahead, each ' +
         'fetched again with gzip to measure its body (KB of 1,000 bytes); a new browser context per page, the board as a guest.',
     ],
   }
@@ -87,6 +88,7 @@ async function scriptBytes(site: Site, browser: Browser, path: string, enter?: E
 }
 
 async function filesOf(context: BrowserContext, path: string, type: 'script' | 'font'): Promise<Set<string>> {
+  await context.addInitScript(loadNothingAhead)
   const page = await context.newPage()
   const files = new Set<string>()
   let onRequest: () => void = () => undefined

@@ -5,6 +5,7 @@ import { measureCrowd } from '#tests/bench/crowd'
 import { measureEvents } from '#tests/bench/events'
 import { measureImport } from '#tests/bench/import'
 import { measureLibrary } from '#tests/bench/library'
+import { measureNavigation } from '#tests/bench/navigation'
 import { measurePages } from '#tests/bench/pages'
 import { measureScreens } from '#tests/bench/screens'
 import { measureSearch } from '#tests/bench/search'
@@ -26,4 +27,5 @@ export const parts: Readonly<Record<string, Part>> = {
   events: measureEvents,
   import: measureImport,
   web: measureWeb,
+  navigation: measureNavigation,
 }
