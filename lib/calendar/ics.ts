@@ -2,6 +2,7 @@ import ical, {
   ICalAttendeeRole,
   ICalAttendeeStatus,
   ICalCalendarMethod,
+  ICalEventClass,
   type ICalEventData,
   ICalEventStatus,
 } from 'ical-generator'
@@ -69,13 +70,18 @@ export function toICalendar(message: CalendarMessage, event: CalendarEvent, orga
     status: iCalendarStatusOf(message, event),
     organizer,
   })
-  if (message.method !== 'PUBLISH')
+
+  if (message.method !== 'PUBLISH') {
+    // An invite has personal links. Without a CLASS, all who share the calendar may read them (RFC 5545, 3.8.1.3).
+    entry.class(ICalEventClass.PRIVATE)
     entry.createAttendee({
       ...message.attendee,
       rsvp: message.replies ?? false,
       role: ICalAttendeeRole.REQ,
       status: message.method === 'CANCEL' ? ICalAttendeeStatus.DECLINED : ICalAttendeeStatus.ACCEPTED,
     })
+  }
+
   return withFinalCrlf(calendar.toString())
 }
 
@@ -85,7 +91,10 @@ export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tenta
 /** How often calendar apps should poll the feed, in seconds. Many poll less often. */
 const refreshSeconds = 3_600
 
-/** Builds an iCalendar feed titled `name`. It contains no current time, so it changes only when an event does. */
+/**
+ * Builds an iCalendar feed titled `name`. It contains no current time, so it changes only when an event does. No entry
+ * is marked private, since Google Calendar shows such entries of a feed as "Busy", even to its subscriber.
+ */
 export function toCalendarFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)

@@ -1,7 +1,7 @@
 import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
 import { googleCalendarUrl } from '#lib/calendar/google'
-import { type CalendarEvent, toICalendar } from '#lib/calendar/ics'
+import { type CalendarEvent, toCalendarFeed, toICalendar } from '#lib/calendar/ics'
 import { outlookEventLinks } from '#lib/calendar/outlook'
 
 const event: CalendarEvent = {
@@ -132,4 +132,11 @@ it('opens Outlook.com with the event filled in', () => {
 
 it('leaves the place out for Outlook.com if there is none', () => {
   expect(new URL(outlookEventLinks({ ...event, location: null }).outlook).searchParams.has('location')).toBe(false)
+})
+
+it('marks an invite and its cancellation as private, but no public entry and no feed', () => {
+  const feed = toCalendarFeed('Events', [{ ...event, tentative: false }], organizer)
+  const texts = [make('REQUEST'), make('CANCEL'), make('PUBLISH'), feed]
+
+  expect(texts.map((text) => parsed(text).value('class'))).toEqual(['PRIVATE', 'PRIVATE', null, null])
 })
