@@ -167,25 +167,60 @@ export function resolveDate(
   return reading.dayFirst ? dayFirst : monthFirst
 }
 
-const isoTimestamp = /(?:T(\d\d:\d\d)|(\d\d:\d\d)(?=:))(?::\d\d(?:\.\d+)?)? ?(Z|[+-]\d\d:?\d\d)(?!\w)/
+/** `offset` is the UTC offset, if the text names a zone. */
+type FoundTimes = { text: string; start: string; end?: string; offset?: string }
 
-/** The first time or time range in a line. `offset` is its UTC offset, if it names a zone. */
-export function findTimes(
-  line: string,
-  date: string,
-): { text: string; start: string; end?: string; offset?: string } | null {
-  const [stamped, time, timeWithSeconds, offset] = isoTimestamp.exec(line) ?? []
-  if (stamped && offset)
-    return { text: stamped, start: time ?? timeWithSeconds ?? '', offset: offset.replace('Z', '+00:00') }
-  if (!/\d:\d\d|\d ?[ap]\.?m\b|\d ?Uhr/i.test(line)) return null
-  const text = line
-    .slice(0, 200)
-    .replace(yearFirstDate, ' ')
-    .replace(yearLastDate, ' ')
-    .replace(/(?<=\s)T(?=\d)/, '')
-  const { casual } = /Uhr/i.test(text) ? chrono.de : chrono.en
-  const found = casual.parse(text, new Date(`${date}T12:00Z`)).find(({ start }) => start.isCertain('hour'))
+/** The first time or time range in a line. */
+export function findTimes(line: string, date: string): FoundTimes | null {
+  return findTimestamp(line) ?? findWrittenTimes(line, date)
+}
+
+const clockTime = String.raw`(?<time>\d\d?:\d\d)`
+const seconds = String.raw`:\d\d(?:\.\d+)?`
+const utcOffset = String.raw`(?:Z|(?<sign>[+-])(?<hours>1[0-4]|0?\d)(?::?(?<minutes>[0-5]\d))?)(?!\w|:\d| ?[AaPp]\.?[Mm]\b)`
+
+/** The forms in which a number after a time is its UTC offset. Elsewhere it is the end, as in "18:00-20:00". */
+const timestampForms = [
+  `T${clockTime}(?:${seconds})? ?`,
+  String.raw`(?=\d\d)${clockTime}${seconds} ?`,
+  `${clockTime}${seconds} `,
+  String.raw`(?<=\d{4}-\d\d-\d\d )${clockTime} (?=-0\d)`,
+].map((form) => new RegExp(form + utcOffset))
+
+/** A time with its UTC offset, as programs write it. */
+function findTimestamp(line: string): FoundTimes | null {
+  const found = timestampForms.map((form) => form.exec(line)).find(Boolean)
   if (!found) return null
+
+  const { time = '', sign = '+', hours = '0', minutes = '00' } = found.groups ?? {}
+  return { text: found[0], start: time.padStart(5, '0'), offset: `${sign}${hours.padStart(2, '0')}:${minutes}` }
+}
+
+const marksTime = /\d:\d\d|\d ?[ap]\.?m\b|\d ?Uhr/i
+const dayInWords = dayForms.map(({ source }) => source).join('|')
+/** Shows that the number in "May 6-8pm" is an hour. */
+const restOfTime = String.raw`(?:[-–]\d\d?(?::\d\d)?)? ?(?:[ap]\.?m|Uhr)\b`
+
+/** Numbers that the date library would take for an hour: dates, "#12", and a zone's offset that follows no time. */
+const otherNumbers = [
+  new RegExp(yearFirstDate, 'gi'),
+  new RegExp(yearLastDate, 'g'),
+  new RegExp(String.raw`(?:${dayInWords})(?!${restOfTime})(?:,? (?:de )?(?:19|20)\d\d(?!\d))?`, 'giu'),
+  /(?<![\d:])\d\d?\/\d\d?(?![\d:]| ?[ap]\.?m\b)|#\d+/gi,
+  /(?<!(?:\d|[ap]\.?m\.?|Uhr)[ ,(]*)(?:UTC|GMT) ?[+-]\d\d?:\d\d/gi,
+]
+
+/** A time or time range as people write it, such as "6-7pm" or "19 Uhr". */
+function findWrittenTimes(line: string, date: string): FoundTimes | null {
+  if (!marksTime.test(line)) return null
+
+  // An ISO interval has a slash between its start and its end.
+  const ranged = line.slice(0, 200).replace(/(?<=:\d\d)\/(?=\d{4}-)/, ' - ')
+  const text = otherNumbers.reduce((rest, numbers) => rest.replace(numbers, ' '), ranged).replace(/(?<=\s)T(?=\d)/g, '')
+  const { casual } = /Uhr/i.test(text) ? chrono.de : chrono.en
+  const found = casual.parse(text, new Date(`${date}T12:00Z`)).find(isTimeOfDay)
+  if (!found) return null
+
   const clock = (at: chrono.ParsedComponents) => formatMinutes(Number(at.get('hour')) * 60 + Number(at.get('minute')))
   const minutes = found.start.isCertain('timezoneOffset') ? found.start.get('timezoneOffset') : null
   return {
@@ -194,6 +229,11 @@ export function findTimes(
     ...(found.end?.isCertain('hour') && { end: clock(found.end) }),
     ...(minutes !== null && { offset: (minutes < 0 ? '-' : '+') + formatMinutes(Math.abs(minutes)) }),
   }
+}
+
+/** The date library also finds an hour in "Thursday 23" and "at 5 Main Street", so the words must mark it as a time. */
+function isTimeOfDay({ start, text }: chrono.ParsedResult): boolean {
+  return start.isCertain('hour') && (marksTime.test(text) || /\bnoon\b/i.test(text))
 }
 
 const formatMinutes = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)

@@ -30,7 +30,7 @@ export function locationOf(
   const joinUrl = calls[0] ?? (conference || undefined)
   const written = addresses
     .reduce((text, { typed }) => text.replace(typed, ''), location)
-    .replace(/\(\s*\)|^[\s,;/-]+|[\s,;:/-]{1,9}$/g, '')
+    .replace(/ ?\(\s*\)|^[\s,;/-]+|[\s,;:/-]{1,9}$/g, '')
   const isCall = written ? online.test(written) && written.length < 30 : addresses.length > 0 && !/map/.test(location)
   const place = isCall || !written ? undefined : written
   const joinDetails = [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined

@@ -2,6 +2,7 @@ import type { RootContent } from 'mdast'
 import { findDateInPath, findTimes, formatLongDate, resolveDate } from '#lib/import/find-dates-and-times'
 import { type FrontMatter, listOrReportUnusedFields, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { baseNameOf, type Document } from '#lib/import/markdown/parse-into-sections'
+import { placeWithoutMarks } from '#lib/import/markdown/place-without-marks'
 import { coverOf, fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Disagreement, FoundDate, Link, PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
 import {
@@ -96,7 +97,8 @@ function warnOfDoubtfulDay({ date, found, inPath }: MeetingDay, inText: LabeledF
 }
 
 /** The line that may have the time of day, the end and the place. What was decided for the file wins over labels. */
-function popTimesAndPlace({ data, reading: { decided } }: Document, { date, found }: MeetingDay, inText: LabeledFacts) {
+function popTimesAndPlace({ data, reading }: Document, { date, found }: MeetingDay, inText: LabeledFacts) {
+  const { decided } = reading
   popFrontMatterField(data, 'event_date', 'start', 'when')
   popFrontMatterField(data, 'date', 'datum')
   const end = popFrontMatterField(data, 'end_time', 'endtime', 'end')
@@ -116,7 +118,7 @@ function popTimesAndPlace({ data, reading: { decided } }: Document, { date, foun
   const place =
     decided.place?.text.replace(/(?<=.{30}),? (?:\p{Lu}\p{L}+ )?\p{L}+: (?!<?http).*/u, '') ?? labeledPlace?.text
 
-  return { time, endTime, place }
+  return { time, endTime, place: place && placeWithoutMarks(place, reading) }
 }
 
 /** Whether a file is the announcement of an event, rather than its notes. */
