@@ -215,9 +215,9 @@ export async function createManyNotes(
   const made = await tx.$queryRaw<{ eventId: string }[]>`
     WITH made AS (
       INSERT INTO "Notes" ("eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
-        "fromBoard", "revision", "updatedAt")
+        "fromBoard", "revision", "updatedAt", "feedId")
       SELECT "eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
-        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp())
+        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp()), gen_random_uuid()
         FROM jsonb_populate_recordset(NULL::"Notes", ${JSON.stringify(notes)}::jsonb)
       ON CONFLICT DO NOTHING RETURNING "eventId"
     ), topics AS (

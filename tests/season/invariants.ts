@@ -42,6 +42,7 @@ export async function checkInvariants(
   if (world.choices) checkOneMailEach(delivered)
   for (const event of world.events) {
     const before = earlier.find(({ id }) => id === event.id)
+    checkFeedId(event, before)
     if (event.status === 'draft' || isDeepStrictEqual(before && withoutMeeting(before), withoutMeeting(event))) continue
     checkSeats(event, before)
     if (event.rsvps.length + event.helpers.length > 0)
@@ -109,6 +110,12 @@ function checkSeats(event: StoredEvent, before: StoredEvent | undefined): void {
         )
     }
   }
+}
+
+/** Feed readers show notes again if their id changes. */
+function checkFeedId(event: StoredEvent, before: StoredEvent | undefined): void {
+  if (before?.notes && event.notes && before.notes.feedId !== event.notes.feedId)
+    throw new Breach('Notes keep their id in the feeds', labelOf(event))
 }
 
 function checkWaitlist(event: StoredEvent): void {

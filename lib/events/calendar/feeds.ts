@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
-import { formatEventTime, type HourCycle } from '#lib/date-format'
+import { formatDate, formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
@@ -103,10 +103,13 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
   const past = event.overAt <= now
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle, past)
   const where = placeLabel({ ...event, mode: event.mode as EventMode }, past)
+  // The events of a series can share a title, and a feed reader lists only titles.
+  const title = `${event.title} · ${formatDate(event.startsAt, event.timeZone)}`
+
   return {
     id: event.id,
     url: eventUrl(event),
-    title: event.status === 'cancelled' ? t('Canceled: {title}', { title: event.title }) : event.title,
+    title: event.status === 'cancelled' ? t('Canceled: {title}', { title }) : title,
     text: [`${when}\n${where}`, excerptOf(event.summaryTree, 400)].filter(Boolean).join('\n\n'),
     updatedAt: event.updatedAt,
   }
@@ -210,7 +213,7 @@ async function listPersonalCalendarEvents(personId: string, span: FeedSpan): Pro
 async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> {
   const rows = await db().event.findMany({
     where: publicEvents,
-    orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }],
+    orderBy: [{ updatedAt: 'desc' }, { startsAt: 'asc' }, { id: 'asc' }],
     take: limit,
     select: publicColumns,
   })

@@ -219,6 +219,7 @@ export const recordSchemas = {
     createdAt: instant,
     updatedAt: instant,
     publishedAt: instant.nullable(),
+    feedId: id.nullable().default(null),
   }),
   rsvps: z.object({
     id,

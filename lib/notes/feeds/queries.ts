@@ -21,8 +21,9 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   ])
   const items: FeedItem[] = [
     ...events.map((event) => ({ ...event, id: `urn:uuid:${event.id}`, publishedAt: null })),
-    ...notes.map(({ eventId, tree, event, publishedAt, updatedAt }) => ({
-      id: `urn:uuid:${eventId}#notes`,
+    ...notes.map(({ eventId, feedId, tree, event, publishedAt, updatedAt }) => ({
+      // Notes without a `feedId` keep their invalid id, since feed readers would show them again under a new one.
+      id: feedId ? `urn:uuid:${feedId}` : `urn:uuid:${eventId}#notes`,
       url: siteUrl + paths.notes(event.slug),
       title: t('Notes: {title}', { title: event.title }),
       text: [topicTitlesOf(tree).join('\n'), excerptOf(tree, 400)].filter(Boolean).join('\n\n'),

@@ -6,6 +6,7 @@ import { publicEvents } from '#lib/events/rules-status'
 export async function listLatestNotes(limit: number): Promise<
   {
     eventId: string
+    feedId: string | null
     tree: Root
     publishedAt: Date | null
     updatedAt: Date
@@ -16,12 +17,13 @@ export async function listLatestNotes(limit: number): Promise<
     where: { status: 'published', event: publicEvents },
     select: {
       eventId: true,
+      feedId: true,
       tree: true,
       publishedAt: true,
       updatedAt: true,
       event: { select: { slug: true, title: true } },
     },
-    orderBy: [{ publishedAt: { sort: 'desc', nulls: 'last' } }, { eventId: 'asc' }],
+    orderBy: [{ publishedAt: { sort: 'desc', nulls: 'last' } }, { event: { startsAt: 'asc' } }, { eventId: 'asc' }],
     take: limit,
   })
   return rows.map((row) => ({ ...row, tree: row.tree as unknown as Root }))

@@ -1,5 +1,6 @@
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
 import { takenBackTitle } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
@@ -7,6 +8,7 @@ import { listNames } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
+import { getFeed } from '#lib/notes/feeds/queries'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { workers } from '#lib/wire'
 import { accepted, aGuest, run } from '#tests/support/board'
@@ -121,6 +123,22 @@ it('keeps which topics were taken back, and tells it by the title in an export o
   const older = JSON.stringify(topics.map((topic) => ({ ...topic, takenBack: undefined })))
   valued(await tryImport(new Map(files).set('private/topics.json', Buffer.from(older))))
   expect(await takenBack()).toEqual([{ boardId: next.id }])
+})
+
+it('keeps the ids of notes in the feeds, also those from an export of 0.6.0', async () => {
+  const feedIds = async () => (await getFeed(visitor)).items.map(({ id }) => id).sort()
+  const { past } = await aCommunity()
+  const ids = await feedIds()
+  const files = await movedOut()
+
+  valued(await tryImport(files))
+  expect(await feedIds()).toEqual(ids)
+
+  await movedOut()
+  const notes: object[] = JSON.parse(String(files.get('private/notes.json')))
+  const earlier = JSON.stringify(notes.map((one) => ({ ...one, feedId: undefined })))
+  valued(await tryImport(new Map([...files, ['private/notes.json', Buffer.from(earlier)]])))
+  expect(await feedIds()).toContain(`urn:uuid:${past.id}#notes`)
 })
 
 it('leaves what a site in use has, and who unsubscribed there', async () => {

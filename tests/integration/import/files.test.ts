@@ -185,7 +185,7 @@ it('puts old events and their notes behind the next event in the feed', async ()
     'a.ics': calendarOf(['UID:a', 'SUMMARY:Tea', 'DTSTART:20240402T180000Z', 'STATUS:CANCELLED']),
   })
   const { items } = await getFeed(visitor)
-  expect([items.length, items[0]?.title]).toEqual([50, 'Next'])
+  expect([items.length, items[0]?.title]).toEqual([50, expect.stringMatching(/^Next · /)])
 })
 
 it('does not let a series create a date that was left out', async () => {

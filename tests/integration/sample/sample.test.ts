@@ -154,7 +154,7 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
   const feed = await getFeed(visitor)
   expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
   const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(sampleEventNotice))
-  expect(unmarked.map(({ title }) => title).sort()).toEqual(events.map(({ title }) => title))
+  expect(unmarked.map(({ title }) => title.split(' · ')[0]).sort()).toEqual(events.map(({ title }) => title))
   expect(await getPublicCalendar(visitor)).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
   const [next] = await monthly()
   const entry = await getEventIcsFile(visitor, next?.slug ?? '')
