@@ -9,6 +9,7 @@ const successMessages = perLanguage(() => ({
   saved: t('Saved.'),
   discarded: t('Changes discarded.'),
   published: t('Published. People can RSVP now.'),
+  'published-past': t('Published. Its date has passed, so no one can RSVP.'),
   announced: t('Your email is on its way to subscribers.'),
   'message-changed': t('Saved, but not sent yet. Check the new preview, then send it.'),
   'topics-accepted': t('Added. Invitations and reminders now list these topics.'),

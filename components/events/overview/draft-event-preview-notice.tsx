@@ -7,7 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedEvent } from '#lib/events/pages/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { lacksJoinLink } from './event-status-notice.tsx'
+import { lacksJoinLink, pastDraftText } from './event-status-notice.tsx'
 
 type Props = { event: ManagedEvent; past: boolean; publish: FormAction }
 
@@ -15,6 +15,7 @@ export function DraftEventPreviewNotice({ event, past, publish }: Props): ReactN
   const { id } = event
   return (
     <Notice tone="warning" title={t('Preview. Only organizers see this page.')} className="sticky top-3 z-20 mb-10">
+      {past ? <p>{pastDraftText()}</p> : null}
       <SingleButtonForm action={publish} fields={{ id }} className="mt-1 flex flex-wrap gap-3">
         <SubmitButton size="small">
           {lacksJoinLink(event, past) ? t('Publish without a link') : t('Publish')}

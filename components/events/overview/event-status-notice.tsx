@@ -17,6 +17,11 @@ export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, pas
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
+/** Warns before publishing, since a past date is often a mistyped year. */
+export function pastDraftText(): string {
+  return t('Its date has passed. Once it’s published, it shows as a past event.')
+}
+
 type EventStatusNoticeProps = {
   event: ManagedEvent
   past: boolean
@@ -43,9 +48,9 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
     return (
       <>
         {linkless ? <MissingJoinLinkNotice event={event} /> : null}
-        <Notice tone="info" title={t('This is a draft. Only organizers see it.')} className="mb-5">
+        <Notice tone={past ? 'warning' : 'info'} title={t('This is a draft. Only organizers see it.')} className="mb-5">
           <SingleButtonForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
-            <p>{t('Once it’s published, it shows on the site and people can RSVP.')}</p>
+            <p>{past ? pastDraftText() : t('Once it’s published, it shows on the site and people can RSVP.')}</p>
             <div className="flex flex-wrap gap-3">
               <SubmitButton>{linkless ? t('Publish without a link') : t('Publish')}</SubmitButton>
               <ButtonLink href={paths.event(event.slug)} variant="secondary">

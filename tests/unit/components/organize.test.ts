@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
+import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
@@ -64,6 +65,19 @@ it('says of a past event whether its notes are published', () => {
   expect(shown('2030-01-02', false)).toBe('Notes not published')
   expect(shown('2030-01-02', true)).toBe('Notes published')
   expect(shown('2030-01-02', true, 'cancelled')).toBe('Canceled')
+})
+
+it('says of a draft that its date has passed, and then promises no RSVPs', () => {
+  const event = { id: 'e', slug: 'chat', status: 'draft', mode: 'in-person' } as ManagedEvent
+  const action = async () => null as never
+  const shown = (past: boolean) =>
+    words(
+      createElement(EventStatusNotice, { event, past, actions: { publish: action, restore: action }, restoring: null }),
+    )
+
+  expect(shown(false)).toContain('people can RSVP')
+  expect(shown(true)).toContain('Its date has passed')
+  expect(shown(true)).not.toContain('RSVP')
 })
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {

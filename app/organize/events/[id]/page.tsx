@@ -32,8 +32,12 @@ export default async function OrganizeEventPage({
   const past = event.overAt <= now
   const restoring =
     event.status === 'cancelled' ? await previewEditOrStatusChange(actor, id, { action: 'restore' }) : null
+
+  const { done } = await searchParams
+  const success = done === 'published' && past ? 'published-past' : done
+
   return (
-    <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={success}>
       <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
           <bdi>{event.title}</bdi>
