@@ -1,10 +1,11 @@
 import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
+import { siteLinkPreviewOf } from '#app/link-preview-metadata'
 import { TimeZoneScript } from '#components/events/rsvp/time-zone-field.tsx'
 import { BrowserTranslationGuard } from '#components/layout/browser-translation-guard.tsx'
 import { SkipLink } from '#components/layout/skip-link.tsx'
-import { linkPreviewMetadata, pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
+import { pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 import { Translations } from '#components/layout/translations.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
@@ -26,16 +27,11 @@ import './globals.css'
 export async function generateMetadata(): Promise<Metadata> {
   await connection()
   const site = await currentSite()
-  const { name, tagline, logoVersion } = site
   return {
     metadataBase: new URL(env().siteUrl),
     title: { default: siteNameWithSampleSuffix(site), template: pageTitleTemplateOf(siteNameWithSampleSuffix(site)) },
-    description: tagline,
-    ...linkPreviewMetadata(name, {
-      url: paths.picture(),
-      alt: t('{name}: the name, beside a café table or the cover of the next event', { name }),
-    }),
-    icons: faviconMetadataOf(logoVersion),
+    ...siteLinkPreviewOf(site),
+    icons: faviconMetadataOf(site.logoVersion),
   }
 }
 

@@ -52,7 +52,8 @@ export const proposeFragment = '#propose'
 /** All URLs of the site, so that a renamed page causes a compile error instead of a dead link. */
 export const paths = {
   home: () => '/',
-  picture: () => '/picture.png',
+  picture: (version?: string) => `/picture.png${queryString({ v: version })}`,
+  undatedPicture: (version?: string) => `/about/picture.png${queryString({ v: version })}`,
   welcome: () => '/welcome',
   about: () => '/about',
   howItGoes: () => '/about#format',
@@ -66,7 +67,8 @@ export const paths = {
   ownCalendar: (token: string) => `/calendar/${encodePart(token)}/events.ics`,
   event: (slug: string) => `/events/${encodePart(slug)}`,
   eventCalendar: (slug: string) => `/events/${encodePart(slug)}/calendar.ics`,
-  eventPicture: (slug: string) => `/events/${encodePart(slug)}/picture.png`,
+  eventPicture: (slug: string, version?: string) =>
+    `/events/${encodePart(slug)}/picture.png${queryString({ v: version })}`,
   board: (slug: string) => `/events/${encodePart(slug)}/board`,
   proposeTopic: (slug: string) => `/events/${encodePart(slug)}/board${proposeFragment}`,
   boardTopic: (slug: string, topicId: string) => `/events/${encodePart(slug)}/board#topic-${encodePart(topicId)}`,
@@ -88,7 +90,8 @@ export const paths = {
   conduct: () => '/conduct',
   reportSent: () => '/conduct?sent=1#report',
   privacy: () => '/privacy',
-  notesPicture: (slug: string) => `/notes/${encodePart(slug)}/picture.png`,
+  notesPicture: (slug: string, version?: string) =>
+    `/notes/${encodePart(slug)}/picture.png${queryString({ v: version })}`,
   resources: (kind?: string, list: LibraryListQuery = {}) => `/resources${libraryQuery({ ...list, kind })}`,
   tags: (page = 1) => `/tags${queryString({ page })}`,
   tag: (name: string) => `/tags/${tagPathSegment(name)}`,

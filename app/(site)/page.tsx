@@ -1,6 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { currentNextEvent } from '#app/current-next-event'
+import { nextEventLinkPreviewOf } from '#app/link-preview-metadata'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
@@ -20,7 +22,6 @@ import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
 import { getUpcomingEventsAfter } from '#lib/events/lists/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
-import { getNextEvent } from '#lib/events/pages/queries'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { currentActor, currentCookies } from '#lib/http/current-request'
 import { getLatestMeetings } from '#lib/notes/queries-list'
@@ -32,13 +33,17 @@ import { getAboutExcerpt } from '#lib/site/queries'
 import { defaultHeadline } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ alternates: { canonical: paths.home() } })
+export async function generateMetadata(): Promise<Metadata> {
+  const [site, next] = await Promise.all([currentSite(), currentNextEvent()])
+
+  return { alternates: { canonical: paths.home() }, ...nextEventLinkPreviewOf(site, next, site.tagline) }
+}
 
 export default async function HomePage(): Promise<ReactNode> {
   const actor = await currentActor()
   const [site, next, recent, subscribed] = await Promise.all([
     currentSite(),
-    getNextEvent(actor),
+    currentNextEvent(),
     getLatestMeetings(actor),
     getIsSubscribed(actor),
   ])

@@ -26,7 +26,7 @@ test("the manifest has the community's name, and all linked icons exist", async 
 test('the site, events and notes have link previews with alternative text', async ({ page, request }) => {
   const { slug } = await aMeeting('A picture with words')
   const seen = new Set<string>()
-  for (const address of ['/', `/events/${slug}`, '/notes/2023-04-06-coffee-chat-01']) {
+  for (const address of ['/', '/about', `/events/${slug}`, '/notes/2023-04-06-coffee-chat-01']) {
     await page.goto(address)
     const said = async (name: string) =>
       (await page.locator(`meta[property="${name}"], meta[name="${name}"]`).first().getAttribute('content')) ?? ''
@@ -44,5 +44,5 @@ test('the site, events and notes have link previews with alternative text', asyn
     expect(picture.headers()['content-type']).toBe('image/png')
     seen.add(picture.url())
   }
-  expect(seen.size).toBe(3)
+  expect(seen.size).toBe(4)
 })

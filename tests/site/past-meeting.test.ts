@@ -71,3 +71,20 @@ test('the notes have what the event’s page had', async () => {
   const sitemap = await (await open('/sitemap.xml')).text()
   expect([sitemap.includes(`/notes/${slug}<`), sitemap.includes(`/events/${slug}<`)]).toEqual([true, false])
 })
+
+test('the link preview of a past event has its day, and follows a move', async () => {
+  const { id, slug } = await meetingWithNotes(over)
+  const readPreview = async () => {
+    const html = await (await fetch(`${siteUrl}/events/${slug}`)).text()
+    const tag = (name: string) => new RegExp(`property="og:${name}" content="([^"]*)"`).exec(html)?.[1] ?? ''
+    return { words: tag('description'), picture: tag('image') }
+  }
+
+  const before = await readPreview()
+  await site.client.query(`UPDATE "Event" SET "startsAt" = "startsAt" - interval '1 day' WHERE "id" = $1`, [id])
+  const after = await readPreview()
+
+  expect([before.words, after.words]).toEqual(['January 13, 2021 · We talked.', 'January 12, 2021 · We talked.'])
+  expect(after.picture).not.toBe(before.picture)
+  for (const { picture } of [before, after]) expect((await fetch(picture)).status).toBe(200)
+})

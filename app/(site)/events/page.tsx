@@ -1,6 +1,8 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { currentNextEvent } from '#app/current-next-event'
+import { nextEventLinkPreviewOf } from '#app/link-preview-metadata'
 import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
@@ -18,7 +20,6 @@ import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { getEventsPage } from '#lib/events/lists/queries'
 import { getJoinOption } from '#lib/events/meeting-links/meeting-links'
-import { getNextEvent } from '#lib/events/pages/queries'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { eventsPerPage } from '#lib/events/view'
 import { currentActor, currentCookies } from '#lib/http/current-request'
@@ -29,11 +30,14 @@ import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({
-  title: t('Events'),
-  description: t('Upcoming events with seats and topics, and past ones with their notes.'),
-  alternates: { canonical: paths.events() },
-})
+export async function generateMetadata({ searchParams }: PageProps<'/events'>): Promise<Metadata> {
+  const description = t('Upcoming events with seats and topics, and past ones with their notes.')
+  const metadata = { title: t('Events'), description, alternates: { canonical: paths.events() } }
+  if (pageNumber.parse((await searchParams).upcoming) > 1) return metadata
+
+  const [site, next] = await Promise.all([currentSite(), currentNextEvent()])
+  return { ...metadata, ...nextEventLinkPreviewOf(site, next, description) }
+}
 
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
   const listQuery = await searchParams
@@ -44,7 +48,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   const actor = await currentActor()
   const [site, next, ahead, past] = await Promise.all([
     currentSite(),
-    isFirstPage ? getNextEvent(actor) : null,
+    isFirstPage ? currentNextEvent() : null,
     getEventsPage(actor, 'upcoming', aheadPage),
     isFirstPage ? getLatestMeetings(actor) : [],
   ])

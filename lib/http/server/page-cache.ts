@@ -13,17 +13,19 @@ import { NonceText } from './gzip-with-nonce.ts'
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
 /** The paths of cached pictures, which are the same for everyone: generated covers, email covers, link previews. */
-const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|embed\/)?picture\.png)$/
+const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|about\/|embed\/)?picture\.png)$/
 
 /**
  * The path under which this URL's response is cached. Null if the path is not cacheable, or if the URL has any query
- * parameter except tracking ones, since a route may read it.
+ * parameter that a route may read. None reads tracking parameters or a picture's version, so these share one entry.
  */
 function cachedPathOf(url: string): { path: string; isPicture: boolean } | null {
   const [path = ''] = url.split('?', 1)
   const isPicture = picturePaths.test(path)
   if (!isPicture && !pagePaths.test(path)) return null
-  return [...new URLSearchParams(url.slice(path.length)).keys()].every(isTrackingParameter) ? { path, isPicture } : null
+
+  const isIgnored = (name: string) => isTrackingParameter(name) || (isPicture && name === 'v')
+  return [...new URLSearchParams(url.slice(path.length)).keys()].every(isIgnored) ? { path, isPicture } : null
 }
 
 /** A cached page is rendered from these values alone, so it can contain nothing personal. */

@@ -36,6 +36,7 @@ const eventSent = () => ({
 /** Every route handler by method and file under app/, with the result for each role. */
 export const routeRows: Readonly<Record<string, Row>> = {
   'GET (site)/picture.png/route.ts': all('/picture.png'),
+  'GET (site)/about/picture.png/route.ts': all('/about/picture.png'),
   'GET (site)/events/[slug]/picture.png/route.ts': {
     cells: '200',
     at: ({ event }) => `/events/${event.slug}/picture.png`,

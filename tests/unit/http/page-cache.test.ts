@@ -123,6 +123,23 @@ it.each(['/picture.png', '/embed/picture.png', '/events/tea/picture.png', '/note
   },
 )
 
+it.each(['/picture.png', '/about/picture.png', '/events/tea/picture.png', '/notes/tea/picture.png'])(
+  'keeps one copy of %s for all its versions, also made-up ones',
+  async (path) => {
+    await words(`${path}?v=first`)
+    for (let version = 0; version <= maxCachedPages; version++) await words(`${path}?v=${version}`)
+
+    expect(Buffer.from(await (await ask(`${path}?v=last`)).arrayBuffer())).toEqual(png)
+    expect(world.renders).toEqual([{ path, theme: 'system', loopback: false }])
+    expect(await words(`${path}?for=linkedin&v=1`)).toBe('rendered')
+  },
+)
+
+it('ignores a version only for pictures', async () => {
+  await words()
+  expect(await words('/?v=1')).toBe('rendered')
+})
+
 it('gives no room to query strings', async () => {
   await words()
   for (let visit = 0; visit <= maxCachedPages; visit++)

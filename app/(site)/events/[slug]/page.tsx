@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
+import { eventLinkPreviewOf } from '#app/link-preview-metadata'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
@@ -10,12 +11,12 @@ import { DraftEventPreviewNotice } from '#components/events/overview/draft-event
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
+import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
 import { isPublicEvent } from '#lib/events/rules-status'
-import { eventDescriptionExcerptOf, notesReplaceEventPage } from '#lib/events/view'
+import { notesReplaceEventPage } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { paths } from '#lib/paths'
@@ -98,15 +99,9 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
   const metadata = {
     title: escapeTitle(event.title),
-    description: eventDescriptionExcerptOf(event, 160),
     alternates: { canonical: paths.event(event.slug) },
   }
   if (!isPublicEvent(event)) return { ...metadata, robots: { index: false } }
 
-  const site = await currentSite()
-  const alt = event.cover
-    ? t('{title}: the date, and a picture: {description}', { title: event.title, description: event.cover.alt })
-    : t('{title}: the date, beside a café table from above', { title: event.title })
-
-  return { ...metadata, ...linkPreviewMetadata(site.name, { url: paths.eventPicture(event.slug), alt }) }
+  return { ...metadata, ...eventLinkPreviewOf(await currentSite(), event) }
 }

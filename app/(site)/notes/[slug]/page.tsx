@@ -2,9 +2,10 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
+import { notesLinkPreviewOf } from '#app/link-preview-metadata'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
+import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 import { NeighborMeetingLinks } from '#components/notes/neighbor-meetings.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
 import { RenderedEventNotes } from '#components/notes/rendered-event-notes.tsx'
@@ -16,7 +17,6 @@ import { notesReplaceEventPage } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { getNotes } from '#lib/notes/queries'
-import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
@@ -27,24 +27,20 @@ import { Aside, Details, Head, NextEvent } from './page-parts.tsx'
 type Props = PageProps<'/notes/[slug]'>
 
 const getCachedNotes = cache(async (slug: string) => getNotes(await currentActor(), slug))
+const getCachedEvent = cache(async (slug: string) => getEvent(await currentActor(), slug))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const notes = await getCachedNotes((await params).slug)
-  if (!notes) return { title: t('Not found') }
-  return {
-    title: t('Notes: {title}', { title: escapeTitle(notes.event.title) }),
-    description: excerptOf(notes.tree, 160),
-    alternates: { canonical: paths.notes(notes.event.slug) },
-    ...(notes.status === 'draft'
-      ? { robots: { index: false } }
-      : linkPreviewMetadata((await currentSite()).name, {
-          url: paths.notesPicture(notes.event.slug),
-          alt:
-            notes.extras.photos.length > 0
-              ? t('Notes from {title}: the date, and a photo', { title: notes.event.title })
-              : t('Notes from {title}: the date, and its cover', { title: notes.event.title }),
-        })),
+  const { slug } = await params
+  const [notes, event] = await Promise.all([getCachedNotes(slug), getCachedEvent(slug)])
+  if (!notes || !event) return { title: t('Not found') }
+
+  const metadata = {
+    title: t('Notes: {title}', { title: escapeTitle(event.title) }),
+    alternates: { canonical: paths.notes(event.slug) },
   }
+  if (notes.status === 'draft') return { ...metadata, robots: { index: false } }
+
+  return { ...metadata, ...notesLinkPreviewOf(await currentSite(), event, notes) }
 }
 
 /** The page of a past meeting: its notes, and what its event's page had. */
@@ -53,7 +49,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   const { slug } = await params
   const query = await searchParams
 
-  const [notes, event] = await Promise.all([getCachedNotes(slug), getEvent(actor, slug)])
+  const [notes, event] = await Promise.all([getCachedNotes(slug), getCachedEvent(slug)])
   if (!notes || !event) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
 
   const path = paths.notes(event.slug)

@@ -2,9 +2,10 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
+import { topicLinkPreviewOf } from '#app/link-preview-metadata'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
+import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 import { RenderedTopicNotes } from '#components/notes/rendered-event-notes.tsx'
 import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { ProposeTopicLink } from '#components/resources/propose-topic-link.tsx'
@@ -15,7 +16,6 @@ import { currentActor } from '#lib/http/current-request'
 import { getTopic } from '#lib/notes/topics/queries'
 import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
 import { type TopicItem, topicInNotesPath } from '#lib/notes/topics/view'
-import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
@@ -39,12 +39,8 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   const { event } = topic
   return {
     title: escapeTitle(topic.title),
-    description: excerptOf(topic.tree, 160) || t('A topic of {title}.', { title: event.title }),
     alternates: { canonical: paths.topic(event.slug, topic.slug) },
-    ...linkPreviewMetadata((await currentSite()).name, {
-      url: paths.notesPicture(event.slug),
-      alt: t('Notes from {title}', { title: event.title }),
-    }),
+    ...topicLinkPreviewOf(await currentSite(), topic),
   }
 }
 
