@@ -1,7 +1,6 @@
 import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
-import { siteLinkPreviewOf } from '#app/link-preview-metadata'
 import { TimeZoneScript } from '#components/events/rsvp/time-zone-field.tsx'
 import { BrowserTranslationGuard } from '#components/layout/browser-translation-guard.tsx'
 import { SkipLink } from '#components/layout/skip-link.tsx'
@@ -22,6 +21,7 @@ import { defaultSite } from '#lib/site/view-default-site'
 import { loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
 import { fontVariables } from './fonts.ts'
+import { siteLinkPreviewOf } from './link-preview-metadata.ts'
 import './globals.css'
 
 export async function generateMetadata(): Promise<Metadata> {

@@ -207,7 +207,7 @@ const otherNumbers = [
   new RegExp(yearLastDate, 'g'),
   new RegExp(String.raw`(?:${dayInWords})(?!${restOfTime})(?:,? (?:de )?(?:19|20)\d\d(?!\d))?`, 'giu'),
   /(?<![\d:])\d\d?\/\d\d?(?![\d:]| ?[ap]\.?m\b)|#\d+/gi,
-  /(?<!(?:\d|[ap]\.?m\.?|Uhr)[ ,(]*)(?:UTC|GMT) ?[+-]\d\d?:\d\d/gi,
+  /(?<!(?:\d|[ap]\.?m\.?|Uhr)[ ,(]{0,3})(?:UTC|GMT) ?[+-]\d\d?:\d\d/gi,
 ]
 
 /** A time or time range as people write it, such as "6-7pm" or "19 Uhr". */
