@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
 import { EmbeddedError } from './error.ts'
 import { clusterFolderOf } from './init-postgres-cluster.ts'
-import { choosePort } from './port.ts'
+import { choosePort, isPortFree } from './port.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './postgres-launch-config.ts'
 import {
   findPostmastersByDataFolder,
@@ -28,19 +28,48 @@ const BUSY_MS = 30_000
 const STOP_MS = 8_000
 
 /** Finds the running postmaster (PostgreSQL's main process) of this folder by postmaster.pid. Deletes a stale file. */
-export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postmaster | undefined> {
+export async function findPostmaster(launchConfig: LaunchConfig, password: string): Promise<Postmaster | undefined> {
   const cluster = await realpath(clusterFolderOf(launchConfig))
   const file = join(cluster, 'postmaster.pid')
-  const [pid, , , port] = readLines(file).map(Number)
+  const [pid, , , port = 0] = readLines(file).map(Number)
   if (!pid || !isProcessAlive(pid)) return undefined
+
   const processIds = processesWorkingInFolder(cluster)
   // In a container even root may not see a process's working directory, so also look for our folder in its arguments.
-  const isOurs =
-    !processIds || processIds.includes(pid) || findPostmastersByDataFolder(clusterFolderOf(launchConfig)).includes(pid)
+  const isOurs = processIds
+    ? processIds.includes(pid) || findPostmastersByDataFolder(clusterFolderOf(launchConfig)).includes(pid)
+    : await isOursByItsPort({ pid, port }, file, password)
   if (isOurs) return port ? { pid, port } : undefined
-  await waitUntil(() => processesWorkingInFolder(cluster)?.length === 0, LEFTOVER_MS)
+
+  await waitUntil(() => !processesWorkingInFolder(cluster)?.length, LEFTOVER_MS)
   rmSync(file, { force: true })
   return undefined
+}
+
+/**
+ * Without /proc, the port shows whether postmaster.pid is stale: a postmaster holds it from just after its start to its
+ * exit, even while it is frozen. The file's start time would not, because clocks get set. Throws if it stays unknown,
+ * since a signal might end another program, and a second server would damage the data.
+ */
+async function isOursByItsPort({ pid, port }: Postmaster, file: string, password: string): Promise<boolean> {
+  for (const began = performance.now(); performance.now() - began < BUSY_MS; await wait(100)) {
+    const folder = await readServerSetting(port, password, 'data_directory')
+    if (folder !== null) return !isAnotherFile(join(folder, 'postmaster.pid'), file)
+
+    if (!isProcessAlive(pid)) return false
+    if (performance.now() - began > LEFTOVER_MS && (await isPortFree(port))) return false
+  }
+
+  throw new EmbeddedError(
+    `The database on port ${port} does not answer. If process ${pid} is PostgreSQL, end it. If not, delete ${file}.`,
+  )
+}
+
+/** A copy of a running site's folder has the original's id, port and password. A folder that was moved leaves no file. */
+function isAnotherFile(path: string, ours: string): boolean {
+  const [one, other] = [path, ours].map((file) => statSync(file, { bigint: true, throwIfNoEntry: false }))
+
+  return one !== undefined && (one.dev !== other?.dev || one.ino !== other.ino)
 }
 
 /** Starts PostgreSQL and waits until it accepts connections. It runs detached, so that Ctrl-C doesn't reach it. */
@@ -91,15 +120,25 @@ export async function acceptsConnections(port: number, password: string): Promis
 
 /** The version of the server on this port, such as "18.4". Null if it doesn't answer. */
 export async function readServerVersion(port: number, password: string): Promise<string | null> {
+  const version = await readServerSetting(port, password, 'server_version')
+
+  // Debian adds the name of its package after a space.
+  return version?.split(' ')[0] ?? null
+}
+
+async function readServerSetting(
+  port: number,
+  password: string,
+  name: 'server_version' | 'data_directory',
+): Promise<string | null> {
   const client = new Client({ ...clientOptions(port), password, connectionTimeoutMillis: 2_000 })
   client.on('error', () => undefined)
 
   try {
     await client.connect()
-    const { rows } = await client.query<{ server_version: string }>('SHOW server_version')
+    const { rows } = await client.query<Record<string, string>>(`SHOW ${name}`)
 
-    // Debian adds the name of its package after a space.
-    return rows[0]?.server_version.split(' ')[0] ?? null
+    return rows[0]?.[name] ?? null
   } catch {
     return null
   } finally {

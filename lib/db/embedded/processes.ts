@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { platform } from 'node:process'
 
@@ -32,7 +32,7 @@ export function processesWorkingInFolder(folder: string): number[] | undefined {
 
 /** All process ids. Undefined without /proc. */
 function allProcessIds(): number[] | undefined {
-  if (platform !== 'linux') return undefined
+  if (platform !== 'linux' || !existsSync('/proc/self')) return undefined
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)

@@ -59,7 +59,7 @@ export async function startEmbeddedPostgres(dataDir: string, options: EmbeddedOp
       await registerProcess(folder, key)
       const release = async () => {
         if (!(await unregisterProcess(folder, key))) return
-        const last = await findPostmaster(launchConfig)
+        const last = await findPostmaster(launchConfig, password)
         if (last) await stopPostmaster(last.pid, launchConfig)
       }
       let stopped: Promise<void> | undefined
@@ -89,7 +89,7 @@ function assertNoOrphanedServer(launchConfig: LaunchConfig): void {
 
 /** Finds this folder's running database. Stops it instead if it doesn't respond, or if its programs were replaced. */
 async function findReusablePostmaster(launchConfig: LaunchConfig, password: string): Promise<Postmaster | undefined> {
-  const found = await findPostmaster(launchConfig)
+  const found = await findPostmaster(launchConfig, password)
   if (!found) return undefined
 
   const isReusable =

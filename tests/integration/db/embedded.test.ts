@@ -1,13 +1,16 @@
-import { globSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, globSync } from 'node:fs'
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { Client } from 'pg'
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/init-postgres-cluster'
 import { chooseLaunchConfig } from '#lib/db/embedded/postgres-launch-config'
-import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
+import { acceptsConnections, findPostmaster, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isProcessAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
@@ -65,6 +68,98 @@ it('starts although postmaster.pid names an unrelated process', async () => {
   await (await start()).stop()
   await writeFile(join(folder, 'postgres', 'postmaster.pid'), `${process.pid}\n${folder}/postgres\n1\n5432\n\n\n\n`)
   expect(await ask(await start(), 'SELECT 1 AS one')).toEqual([{ one: 1 }])
+})
+
+describe('without /proc', needs('signals', process.platform !== 'win32'), () => {
+  const pidFile = () => join(folder, 'postgres', 'postmaster.pid')
+
+  /** Changes `platform` of node:process, which decides whether /proc is read. `process.platform` stays. */
+  function pretendPlatform(pretended: string): void {
+    const real = process.platform
+    Object.defineProperty(process, 'platform', { value: pretended })
+    syncBuiltinESMExports()
+    Object.defineProperty(process, 'platform', { value: real })
+  }
+
+  beforeEach(() => {
+    pretendPlatform('darwin')
+
+    // The waits for an answer pass twenty times as fast.
+    const now = performance.now.bind(performance)
+    const began = now()
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => began + (now() - began) * 20)
+
+    return () => {
+      clock.mockRestore()
+      pretendPlatform(process.platform)
+    }
+  })
+
+  /** Leaves a postmaster.pid from a moment ago, whose id another program now has. */
+  async function leaveStaleFile(): Promise<{ pid: number; port: number }> {
+    const { port, stop } = await start()
+    await stop()
+
+    const other = spawn('sleep', ['900'], { stdio: 'ignore' })
+    const exited = once(other, 'exit')
+    onTestFinished(async () => {
+      other.kill()
+      await exited
+    })
+
+    const startedAt = Math.round(Date.now() / 1000)
+    await writeFile(pidFile(), [other.pid, join(folder, 'postgres'), startedAt, port, '', '127.0.0.1', ''].join('\n'))
+    return { pid: Number(other.pid), port }
+  }
+
+  it('starts although postmaster.pid names another program, and leaves that running', async () => {
+    const other = await leaveStaleFile()
+
+    expect(await ask(await start(), 'SELECT 1 AS one')).toEqual([{ one: 1 }])
+    expect(isProcessAlive(other.pid)).toBe(true)
+  })
+
+  it('says what to do if other programs have both the id and the port', async () => {
+    const other = await leaveStaleFile()
+    const squatter = createServer((socket) => socket.destroy())
+    await once(squatter.listen(other.port, '127.0.0.1'), 'listening')
+    onTestFinished(async () => {
+      await once(squatter.close(), 'close')
+      await rm(pidFile())
+    })
+
+    await expect(start()).rejects.toThrow(`If process ${other.pid} is PostgreSQL, end it. If not, delete`)
+    expect(isProcessAlive(other.pid)).toBe(true)
+  })
+
+  it('joins a running database, and stops it with the last user', async () => {
+    const [first, second] = [await start(), await start()]
+    expect(second).toMatchObject({ pid: first.pid, reused: true })
+
+    await first.stop()
+    await second.stop()
+    expect(isProcessAlive(first.pid)).toBe(false)
+  })
+
+  it('does not take a frozen database for stale', async () => {
+    const first = await start()
+    process.kill(first.pid, 'SIGSTOP')
+    const second = start().finally(() => process.kill(first.pid, 'SIGCONT'))
+
+    await expect(second).rejects.toThrow('does not answer')
+    expect(existsSync(pidFile())).toBe(true)
+  })
+
+  it('does not take the database of the original for that of a copied folder', async () => {
+    const original = await start()
+    const copy = fakePrograms({})
+    spawnSync('cp', ['-R', join(folder, 'postgres'), copy])
+
+    const found = await findPostmaster(await chooseLaunchConfig(copy), await ensureDatabasePassword(folder))
+
+    expect(found).toBeUndefined()
+    expect(await ask(original, 'SELECT 1 AS one')).toEqual([{ one: 1 }])
+  })
 })
 
 it('takes over a database left by a killed process', async () => {
