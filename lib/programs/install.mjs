@@ -4,6 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
+import { cacheFolderFor } from './cache.mjs'
 import { proxySettings } from './download.mjs'
 import { ensureMicromamba } from './installer.mjs'
 import { withInstallLock } from './lock.mjs'
@@ -115,8 +116,7 @@ export async function withProgramsLock(work) {
   )
 }
 
-/** The package cache is in the programs folder, because the system user may not be able to write anywhere else. */
-const cacheFolder = () => join(programsFolder(), 'cache')
+const cacheFolder = () => cacheFolderFor(programsFolder())
 
 /**
  * Installs the newest allowed version of a program into a folder, and checks that it runs.
