@@ -175,9 +175,11 @@ export const unsubscribeAtOnce = operation({
   path: '/api/unsubscribe/{token}',
   tag: 'subscriptions',
   access: 'link-holders',
-  summary: 'Unsubscribes with one click in a mail program (RFC 8058). Accepts any body and needs no cookie.',
+  summary:
+    'Unsubscribes with one click in a mail program (RFC 8058). Accepts any body and any origin, and needs no cookie.',
   params: subscriptionParams,
   identify: false,
+  anyOrigin: true,
   answers: { 200: emptyObject },
   refusals: { 404: ['bad-link'] },
 })

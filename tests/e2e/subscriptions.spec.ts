@@ -75,9 +75,13 @@ test('a mail program unsubscribes with one request, without cookies or redirect,
   const multipart = new FormData()
   multipart.set('List-Unsubscribe', 'One-Click')
   const shown = async () => (await request.get(leave)).text()
-  for (const body of [new URLSearchParams({ 'List-Unsubscribe': 'One-Click' }), multipart]) {
+  const form = new URLSearchParams({ 'List-Unsubscribe': 'One-Click' })
+  // A provider's server sends no origin. A mail program's web view sends its own, or "null".
+  const origins = ['https://mail.example.org', 'null']
+  const fromWebViews = origins.map((origin) => ({ body: form, headers: { origin, 'sec-fetch-site': 'cross-site' } }))
+  for (const sent of [{ body: form }, { body: multipart }, ...fromWebViews]) {
     expect(await shown()).not.toContain('You’re unsubscribed.')
-    const answer = await fetch(address, { method: 'POST', body, redirect: 'manual' })
+    const answer = await fetch(address, { method: 'POST', ...sent, redirect: 'manual' })
     expect([answer.status, answer.headers.get('set-cookie')]).toEqual([200, null])
     expect(await shown()).toContain('You’re unsubscribed.')
     await act(leave, 'undo')

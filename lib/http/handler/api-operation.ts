@@ -50,6 +50,8 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   identify?: boolean
   /** Whether the operation accepts an organizer's access token as well as a session. */
   byToken?: true
+  /** Whether other sites may call it. Only for an operation that reads no cookie. */
+  anyOrigin?: true
   status?: number
 }
 

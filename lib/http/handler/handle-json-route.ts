@@ -30,7 +30,7 @@ export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
   body: SchemaOutput<B>
 }
 
-/** Refuses state-changing requests from other sites (CSRF), for everything under /api. */
+/** Refuses state-changing requests from other sites (CSRF), for everything under /api without `anyOrigin`. */
 export function checkOrigin(request: Request): Result<null> {
   if (request.method === 'GET' || request.method === 'HEAD') return ok(null)
   const header = (name: string) => request.headers.get(name)
@@ -79,12 +79,12 @@ async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' 
 }
 
 async function handleRequest<P extends Schema, Q extends Schema, B extends Schema>(
-  spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'status'>,
+  spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'anyOrigin' | 'status'>,
   work: (call: ApiCall<P, Q, B>) => Promise<Result<unknown> | Response>,
   request: Request,
   given: Promise<unknown>,
 ): Promise<Response> {
-  const origin = checkOrigin(request)
+  const origin = spec.anyOrigin ? ok(null) : checkOrigin(request)
   if (!origin.ok) return problemResponse(origin.failure)
   const params = await checkParams(spec.params as P, given)
   if (!params.ok) return problemResponse(params.failure)

@@ -45,11 +45,11 @@ function namedSchemasOf({ answers }: Operation): Json[] {
 }
 
 /** The generic error codes of an operation. They follow from its declaration, such as 413 if it takes a body. */
-function commonErrorCodesOf({ params, query, body, form, method, byToken }: Operation): Refusals {
+function commonErrorCodesOf({ params, query, body, form, method, byToken, anyOrigin }: Operation): Refusals {
   const writes = method !== 'GET'
   return {
     400: ['malformed-address', ...(writes ? ['no-action'] : []), ...(body ? ['malformed-body'] : [])],
-    403: ['proxied', ...(writes ? ['foreign-origin'] : [])],
+    403: ['proxied', ...(writes && !anyOrigin ? ['foreign-origin'] : [])],
     ...(params && { 404: ['not-found'] }),
     ...(body && { 413: ['body-too-large'], 415: form ? ['unsupported-body'] : ['json-only', 'unsupported-body'] }),
     ...((body || query) && { 422: ['invalid'] }),
