@@ -1,5 +1,6 @@
 import pg from 'pg'
 import { log } from '#lib/log'
+import { singleton } from '#lib/singleton'
 
 /** Idle time before TCP keepalive probes, which detect a dead connection within half a minute instead of two hours. */
 export const keepAliveMs = 10_000
@@ -11,8 +12,14 @@ declare module 'pg' {
   interface Client {
     /** The parameters that pg sends to PostgreSQL when it opens the connection. */
     getStartupConf(): Record<string, string>
+    /** The id of PostgreSQL's process for this connection. A pooler makes one up. */
+    processID: number
+    /** False from when a query is sent until all of its answer has arrived. */
+    readyForQuery: boolean
   }
 }
+
+export const openConnections = singleton('open-connections', () => new Set<pg.Client>()).value
 
 /**
  * A connection that uses UTC and ISO dates, whatever the server's defaults are. Prisma needs UTC, because it drops the
@@ -21,6 +28,13 @@ declare module 'pg' {
  * the `options` parameter, which PgBouncer may refuse.
  */
 export class UtcClient extends pg.Client {
+  constructor(config?: pg.ClientConfig) {
+    super(config)
+
+    this.once('connect', () => openConnections.add(this))
+    this.once('end', () => openConnections.delete(this))
+  }
+
   override getStartupConf(): Record<string, string> {
     return { ...super.getStartupConf(), TimeZone: 'UTC', DateStyle: 'ISO, MDY' }
   }

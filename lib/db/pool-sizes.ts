@@ -1,4 +1,7 @@
-/** Connections outside the pools: for notifications, the worker's locks, its search for dead workers, and a backup. */
+/**
+ * Connections outside the pools: for notifications and the worker's locks, and two for short uses, which are the search
+ * for dead workers, a backup and the liveness check.
+ */
 const singleConnections = 4
 
 /** Divides DATABASE_CONNECTIONS among a process's pools. The job queue needs two, since one only listens for new jobs. */

@@ -1,19 +1,47 @@
 import type { ServerResponse } from 'node:http'
+import type { RequestContext } from '#lib/http/request-context'
+import { sendOutagePage } from './send-outage-page.ts'
 
 /**
- * Buffers a page's HTML and sends it in one piece. Next would compress and send each of its many chunks separately,
- * although no page streams. The headers, with their preload links, are still sent first.
+ * Buffers a page, as HTML or for Next's router, and sends it in one piece. Next would compress and send each of its many
+ * chunks separately, although no page streams. The headers of HTML, with their preload links, are still sent first.
  */
-export function bufferPage(response: ServerResponse): void {
+export function bufferPage(context: RequestContext): void {
+  const { response } = context
   const { flushHeaders } = response
   // Next calls `flushHeaders` before the first chunk, after it has set Content-Type and set up compression.
   response.flushHeaders = () => {
-    if (String(response.getHeader('content-type')).startsWith('text/html')) bufferBody(response)
+    const type = String(response.getHeader('content-type'))
+    if (type.startsWith('text/x-component') && response.req.method === 'GET') return holdRouterAnswer(context)
+
+    if (type.startsWith('text/html')) bufferHtml(response)
     flushHeaders.call(response)
   }
 }
 
-function bufferBody(response: ServerResponse): void {
+function bufferHtml(response: ServerResponse): void {
+  // Decodes as Latin-1, which preserves every byte and is faster than UTF-8.
+  bufferBody(response, (body) => Buffer.from(withoutScriptSrcNonces(body.toString('latin1')), 'latin1'))
+}
+
+/**
+ * Holds back the headers too. Next would send them before the page's first query, and then no outage page could take
+ * the answer's place. A status that the page sets later is dropped, or the router would load a refusal as a whole page.
+ */
+function holdRouterAnswer(context: RequestContext): void {
+  const { response } = context
+  const { statusCode } = response
+
+  bufferBody(response, (body) => {
+    // Next reports a failed query inside a 200. Pages still render on a full disk.
+    if (context.outage && !context.diskFull) sendOutagePage(context)
+    else response.statusCode = statusCode
+
+    return body
+  })
+}
+
+function bufferBody(response: ServerResponse, prepare: (body: Buffer) => Buffer): void {
   const { write, end } = response
   const chunks: Buffer[] = []
   Object.assign(response, {
@@ -21,8 +49,9 @@ function bufferBody(response: ServerResponse): void {
     flush: () => undefined,
     end: (...last: Parameters<ServerResponse['end']>) => {
       Object.assign(response, { write, end })
-      // Decodes as Latin-1, which preserves every byte and is faster than UTF-8.
-      response.write(Buffer.from(withoutScriptSrcNonces(Buffer.concat(chunks).toString('latin1')), 'latin1'))
+      const body = prepare(Buffer.concat(chunks))
+
+      response.write(body)
       return response.end(...last)
     },
   })

@@ -17,9 +17,11 @@ export class RenderQueue {
     this.#size = size
   }
 
-  /** Queues a request. Pipelined requests on one connection start one after another. */
+  /** Queues a request, unless it has got the outage page. Pipelined requests on one connection start one after another. */
   enqueue(turn: RenderRequest): void {
     const { response } = turn
+    if (response.writableEnded) return
+
     if (!response.socket) response.once('socket', () => this.enqueue(turn))
     else if (this.#waiting.length >= this.#size.maxWaiting) sendOverloadedResponse(response)
     else {
@@ -32,7 +34,9 @@ export class RenderQueue {
     while (this.#busy < this.#size.atOnce) {
       const turn = this.#waiting.shift()
       if (!turn) return
-      if (!turn.request.socket.destroyed && !turn.response.destroyed) this.#begin(turn)
+
+      const { request, response } = turn
+      if (!request.socket.destroyed && !response.destroyed && !response.writableEnded) this.#begin(turn)
     }
   }
 

@@ -21,6 +21,7 @@ import { closeIfBodyUnread } from './close-on-unread-body.ts'
 import { errorBodyFor } from './error-and-redirect-pages.ts'
 import type { Verdict } from './host-and-path-checks.ts'
 import { correctNextErrorStatuses } from './next-error-statuses.ts'
+import { OutageWatch } from './outage-watch.ts'
 import type { PageCache } from './page-cache.ts'
 import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './shutdown-flag.ts'
@@ -36,13 +37,14 @@ export function makeRequestHandler(
   handler: Handler,
   cache?: PageCache,
 ): (request: IncomingMessage, response: ServerResponse) => void {
-  const { mode, siteUrl, host, trustProxy } = env()
+  const { mode, siteUrl, host, trustProxy, databaseUrl } = env()
   const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
   const trusted = trustedProxies(trustProxy)
   const watch = makeUntrustedProxyWarner({ mode, trustProxy }, (address) => isTrustedProxy(trusted, address))
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
   const renderQueue = new RenderQueue()
+  const outageWatch = new OutageWatch(databaseUrl)
 
   /** Only pages wait in the render queue, unless the cache has them. */
   function renderPage(request: IncomingMessage, context: RequestContext, begin: () => Promise<void>): void {
@@ -90,8 +92,14 @@ export function makeRequestHandler(
     const begin = () =>
       withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
 
+    if (isFile || isApiUrl(url)) return void begin()
+
+    // A form is left to wait: it may be an import, and what it sends may still be saved.
+    if (request.method !== 'POST') outageWatch.watch(context)
+    if (response.writableEnded) return
+
     // An internal request skips the queue: the request that caused it already has a slot.
-    if (isFile || isApiUrl(url) || isInternal) void begin()
+    if (isInternal) void begin()
     else renderPage(request, context, begin)
   }
 }
@@ -117,7 +125,7 @@ function preparePage(request: IncomingMessage, context: RequestContext, site: { 
   request.headers['content-security-policy'] = policy
   response.setHeader('Content-Security-Policy', policy)
 
-  bufferPage(response)
+  bufferPage(context)
 
   // Supply a missing User-Agent, or Next would move the metadata out of `<head>`, whatever next.config.ts says.
   if (request.method === 'GET' && !isApiUrl(request.url ?? '/')) request.headers['user-agent'] ||= 'unknown'

@@ -5,11 +5,13 @@ import { bufferPage } from '#lib/http/server/buffer-page'
 import { correctNextErrorStatuses } from '#lib/http/server/next-error-statuses'
 import { outagePage } from '#lib/http/server/outage-page'
 
+const contextOf = (response: ServerResponse) => ({ response, address: '', loopback: false, nonce: 'x' })
+
 /** What reaches Next's compression when Next sends these bytes in two chunks. */
 function sent(type: string, text: string, cut: number): string[] {
   const response = new ServerResponse(new IncomingMessage(new Socket()))
   const calls: string[] = []
-  bufferPage(response)
+  bufferPage(contextOf(response))
   const compressed = Object.assign(response, {
     write: (chunk: Uint8Array) => calls.push(Buffer.from(chunk).toString()) > 0,
     flush: () => calls.push('flush'),
@@ -43,8 +45,9 @@ it('leaves the page about an outage in place of the one that Next writes', () =>
   const request = Object.assign(new IncomingMessage(new Socket()), { method: 'GET', url: '/' })
   const response = new ServerResponse(request)
   const bodies: unknown[] = []
-  correctNextErrorStatuses(request, response, { response, address: '', loopback: false, nonce: 'x', outage: true })
-  bufferPage(response)
+  const context = { ...contextOf(response), outage: true }
+  correctNextErrorStatuses(request, response, context)
+  bufferPage(context)
   const send = (body: unknown) => bodies.push(body)
   Object.assign(response, { write: send, end: send })
   response.statusCode = 500
@@ -52,4 +55,37 @@ it('leaves the page about an outage in place of the one that Next writes', () =>
   response.write(page(''))
   response.end()
   expect(bodies).toEqual([outagePage('x', undefined)])
+})
+
+it('holds an answer to the router with its headers, and drops a status that the page sets late', () => {
+  const response = new ServerResponse(Object.assign(new IncomingMessage(new Socket()), { method: 'GET' }))
+  const calls: string[] = []
+  bufferPage(contextOf(response))
+  Object.assign(response, {
+    write: (chunk: Buffer) => calls.push(`${response.statusCode} ${chunk}`),
+    end: () => calls.push('end'),
+  })
+
+  response.setHeader('Content-Type', 'text/x-component').flushHeaders()
+  response.write('one,')
+  expect([response.headersSent, calls]).toEqual([false, []])
+
+  response.statusCode = 404
+  response.write('two')
+  response.end()
+  expect(calls).toEqual(['200 one,two', 'end'])
+})
+
+it.each([
+  [503, 'the database was out of reach', false],
+  [200, 'only the disk is full', true],
+])('answers the router with %i if %s', (status, _why, diskFull) => {
+  const response = new ServerResponse(Object.assign(new IncomingMessage(new Socket()), { method: 'GET' }))
+  bufferPage({ ...contextOf(response), outage: true, diskFull })
+
+  response.setHeader('Content-Type', 'text/x-component').flushHeaders()
+  response.write('a page')
+  response.end()
+
+  expect([response.statusCode, response.writableEnded]).toEqual([status, true])
 })
