@@ -3,7 +3,7 @@ import pg from 'pg'
 import { newClient } from './connection.ts'
 import { isOutage } from './outage.ts'
 
-const timeoutMs = 5_000
+const timeoutMs = 4_000
 const stepMs = 100
 
 /** `idleBackends` are the ids of PostgreSQL's processes that are waiting for a query. */

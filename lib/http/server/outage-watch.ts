@@ -6,8 +6,8 @@ import { log } from '#lib/log'
 import { sendOutagePage } from './send-outage-page.ts'
 import { isStopping } from './shutdown-flag.ts'
 
-/** With one pause and the five seconds of a check, this leaves two of ten seconds for the server and the browser. */
-const slowPageMs = 2_000
+/** With one pause and the four seconds of a check, this leaves four of ten seconds for a busy server and the browser. */
+const slowPageMs = 1_000
 const pauseMs = 1_000
 
 /**
