@@ -1,3 +1,5 @@
+import { tabStorage } from './browser-storage.ts'
+
 // Not translated: a key.
 const draftKeyPrefix = 'quorum draft '
 
@@ -7,17 +9,17 @@ export function draftKey(who: string, key: string): string {
 }
 
 export function readTabDraft(name: string): string | null {
-  return runIgnoringStorageErrors(() => sessionStorage.getItem(name))
+  return runIgnoringStorageErrors((storage) => storage.getItem(name))
 }
 
 export function storeTabDraft(name: string, text: string): void {
-  runIgnoringStorageErrors(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
+  runIgnoringStorageErrors((storage) => (text === '' ? storage.removeItem(name) : storage.setItem(name, text)))
 }
 
 /** Deletes all drafts of this tab. Called on sign-out. */
 export function deleteAllDrafts(): void {
-  runIgnoringStorageErrors(() => {
-    for (const name of Object.keys(sessionStorage)) if (name.startsWith(draftKeyPrefix)) sessionStorage.removeItem(name)
+  runIgnoringStorageErrors((storage) => {
+    for (const name of Object.keys(storage)) if (name.startsWith(draftKeyPrefix)) storage.removeItem(name)
   })
 }
 
@@ -37,9 +39,12 @@ export function deleteSubmittedDraft(): void {
 }
 
 /** Runs a storage call and returns null if it throws. Storage can be full or blocked, which only loses the draft. */
-function runIgnoringStorageErrors<T>(work: () => T): T | null {
+function runIgnoringStorageErrors<T>(work: (storage: Storage) => T): T | null {
+  const storage = tabStorage()
+  if (!storage) return null
+
   try {
-    return work()
+    return work(storage)
   } catch {
     return null
   }

@@ -24,8 +24,8 @@ export type SendResult =
 export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 
 export type OutboxOptions = {
-  /** Resolves after the next paint. The outbox waits for it, so that sending doesn't delay the optimistic update. */
-  waitForPaint(): Promise<void>
+  /** Resolves after the next paint, or on `stop`. The outbox waits, so that sending doesn't delay the optimistic update. */
+  waitForPaint(stop: AbortSignal): Promise<void>
   send(command: BoardCommand): Promise<SendResult>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
@@ -45,6 +45,7 @@ export function createCommandOutbox(port: OutboxOptions) {
   let pending: PendingCommand[] = restorePendingCommands(port.storage, storedKeys)
   let running = false
   let stopped = true
+  let stopping = new AbortController()
   let stuck = false
   let tries = 0
   let wake: (() => void) | null = null
@@ -84,13 +85,17 @@ export function createCommandOutbox(port: OutboxOptions) {
   }
 
   async function attemptSend(item: PendingCommand): Promise<void> {
-    await port.waitForPaint()
+    await port.waitForPaint(stopping.signal)
+    // The command stays stored, for the next start.
+    if (stopped) return
+
     setCommandState(item.command.id, 'sending')
     const answer = await port.send(item.command)
 
     if (answer.kind === 'again') {
       stuck = true
       setCommandState(item.command.id, 'waiting')
+      if (stopped) return
 
       const backoffMs = Math.min(maxBackoffMs, 500 * 2 ** tries) * (0.75 + Math.random() / 2)
       tries += 1
@@ -160,6 +165,8 @@ export function createCommandOutbox(port: OutboxOptions) {
     },
     stop(): void {
       stopped = true
+      stopping.abort()
+      stopping = new AbortController()
       wake?.()
     },
   }

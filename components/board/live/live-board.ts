@@ -1,3 +1,4 @@
+import { tabStorage } from '#components/ui/browser-storage.ts'
 import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
@@ -10,7 +11,6 @@ import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { createBoardAutoJoiner, justJoinedRefusal } from './auto-join.ts'
 import { type BoardServer, createBoardApiClient } from './board-api-client.ts'
-import { tabStorage } from './browser-storage.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
@@ -22,6 +22,7 @@ import { createPressTracker } from './press-tracker.ts'
 import { createServerClock } from './server-clock.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
 import { isTabHidden, watchTabVisibility } from './tab-visibility.ts'
+import { waitForPaint } from './wait-for-paint.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -55,7 +56,11 @@ export function createBoardLive(
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
-  const clock = createServerClock(server.time, Date.now, now)
+  let hasStopped = false
+
+  // A measurement is several requests, and ends with the first that fails.
+  const askTime = () => (hasStopped ? Promise.reject(new Error('stopped')) : server.time())
+  const clock = createServerClock(askTime, Date.now, now)
   const store = createBoardStore({ view, me, present, inRoom, meeting }, viewer, clock.now, fixedTable)
 
   let guestId: Id | null = null
@@ -152,6 +157,16 @@ export function createBoardLive(
   }
 
   let bufferedFrames: (() => void)[] = []
+  const timers = new Set<ReturnType<typeof setTimeout>>()
+
+  /** A timer that ends when the board stops. */
+  function runLater(work: () => void, ms: number): void {
+    const timer = setTimeout(() => {
+      timers.delete(timer)
+      work()
+    }, ms)
+    timers.add(timer)
+  }
 
   /** Collects frames for a few ms, so that a board patch and its matching `me` frame cause only one render. */
   function bufferFrame(name: FrameName, data: string): void {
@@ -162,7 +177,7 @@ export function createBoardLive(
 
     // In a hidden tab, apply the frames at once: timers run late there, which would delay the alerts.
     if (isTabHidden()) flushFrames()
-    else if (bufferedFrames.length === 1) setTimeout(() => presses.afterPress(flushFrames), frameBatchMs)
+    else if (bufferedFrames.length === 1) runLater(() => presses.afterPress(flushFrames), frameBatchMs)
   }
 
   function flushFrames(): void {
@@ -174,7 +189,7 @@ export function createBoardLive(
 
     const { version } = store.server().view
     // Drop the saved commands after a short delay, since the viewer's own state (the `me` frame) may still be coming.
-    if (outbox.list().length > 0) setTimeout(() => outbox.dropConfirmed(version), settleDelayMs)
+    if (outbox.list().length > 0) runLater(() => outbox.dropConfirmed(version), settleDelayMs)
 
     void membership.join()
   }
@@ -382,7 +397,10 @@ export function createBoardLive(
     mergeGuest: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
     /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
     start(): () => void {
+      hasStopped = false
       store.setPending(outbox.list(), false)
+      // The stream resumes after the frames that came just before a stop.
+      if (bufferedFrames.length > 0) flushFrames()
       // A practice board restarts on each page load, so there is no last-seen state to remember.
       const stopTrackingSeen = server.practice ? undefined : lastSeenStore.start()
 
@@ -396,6 +414,10 @@ export function createBoardLive(
       window.addEventListener('offline', connection.handleOffline)
 
       return () => {
+        hasStopped = true
+        for (const timer of timers) clearTimeout(timer)
+        timers.clear()
+
         stopWatchingVisibility()
         stopWatchingPresses()
         stopTrackingSeen?.()
@@ -406,15 +428,4 @@ export function createBoardLive(
       }
     },
   }
-}
-
-/** Resolves after the next paint, or after a timeout, in case the tab is hidden before it paints. */
-function waitForPaint(): Promise<void> {
-  // Don't wait in a hidden tab, where the timeout could take a second. Such a tab sends the pop-out window's commands.
-  if (isTabHidden()) return Promise.resolve()
-
-  return new Promise((resolve) => {
-    requestAnimationFrame(() => setTimeout(resolve))
-    setTimeout(resolve, 100)
-  })
 }

@@ -32,10 +32,12 @@ export function createPressTracker() {
       if (waiting) waiting.push(work)
       else work()
     },
-    /** Returns a function that stops listening. */
+    /** Returns a function that stops listening, and drops the work that waits. */
     start(): () => void {
       for (const [name, listener] of listeners) window.addEventListener(name, listener)
       return () => {
+        clearTimeout(timer)
+        waiting = null
         for (const [name, listener] of listeners) window.removeEventListener(name, listener)
       }
     },

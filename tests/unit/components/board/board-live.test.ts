@@ -97,6 +97,30 @@ function visiting(shown = board) {
   return { ...page, ...browser }
 }
 
+it('sends nothing once it has stopped, leaves no timer, and keeps the command for the next start', async () => {
+  vi.useFakeTimers()
+  const { asked, window, items } = aBrowser(() => Response.json({ version: board.version + 1 }))
+  const requests = vi.fn(fetch)
+  vi.stubGlobal('fetch', requests)
+  const { run, start } = aPage('ana')
+  const stop = start()
+
+  const proposed = run({ type: 'propose', title: 'Biscuits', details: '' }, 'board')
+  window.dispatchEvent(new Event('pointerdown'))
+  stop()
+  requests.mockClear()
+  await vi.advanceTimersByTimeAsync(0)
+
+  expect(vi.getTimerCount()).toBe(0)
+  expect(requests).not.toHaveBeenCalled()
+  expect([...items.values()].join()).toContain('Biscuits')
+
+  stopPage = start()
+  await vi.advanceTimersByTimeAsync(100)
+  expect(await proposed).toEqual({ ok: true })
+  expect(asked[0]).toMatchObject({ title: 'Biscuits' })
+})
+
 it('drops a waiting command if the visitor cancels, or presses something else', async () => {
   const { run, join, endJoinPrompt, store } = visiting()
   const presses = ['tea', 'naps'].map((topicId) => run({ type: 'vote', topicId }, 'board'))

@@ -72,6 +72,20 @@ describe('the outbox', () => {
     expect(sent).toEqual(['a'])
   })
 
+  it('plans no retry for a command that is lost after the stop', async () => {
+    const { promise, resolve } = Promise.withResolvers<SendResult>()
+    const { outbox, states } = anOutbox([], { send: () => promise })
+    outbox.start()
+    void outbox.add(vote('a'), 'x')
+    await vi.advanceTimersByTimeAsync(0)
+
+    outbox.stop()
+    resolve(again())
+    await vi.advanceTimersByTimeAsync(0)
+
+    expect([states(), vi.getTimerCount()]).toEqual([['waiting'], 0])
+  })
+
   it('keeps a lost command in its place, and sends it again with the same id', async () => {
     const { outbox, sent, states } = anOutbox([again(), again(), saved(1)])
     outbox.start()

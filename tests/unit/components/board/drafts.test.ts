@@ -20,7 +20,10 @@ function aStorage(): Storage {
   }) as unknown as Storage
 }
 
-beforeEach(() => void vi.stubGlobal('sessionStorage', aStorage()))
+beforeEach(() => {
+  vi.stubGlobal('window', new EventTarget())
+  vi.stubGlobal('sessionStorage', aStorage())
+})
 afterEach(() => void vi.unstubAllGlobals())
 
 const kept = () => Object.keys(sessionStorage)

@@ -1,7 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
-import { tabStorage } from '#components/board/live/browser-storage.ts'
 import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/shortcuts/shortcut-keys.ts'
+import { tabStorage } from '#components/ui/browser-storage.ts'
+import { readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -18,6 +19,7 @@ function blocked(name: string): void {
 it('works without storage if site data is blocked', () => {
   const names = ['sessionStorage', 'localStorage'] as const
   const before = names.map((name) => Object.getOwnPropertyDescriptor(globalThis, name))
+  vi.stubGlobal('window', {})
   for (const name of names) blocked(name)
   try {
     expect(tabStorage()).toBeNull()
@@ -32,6 +34,17 @@ it('works without storage if site data is blocked', () => {
       else Reflect.deleteProperty(globalThis, name)
     }
   }
+})
+
+it('leaves alone the storage that a newer Node has for its whole process', () => {
+  const storage = { getItem: () => 'of another request', setItem: vi.fn() }
+  vi.stubGlobal('window', undefined)
+  vi.stubGlobal('sessionStorage', storage)
+
+  storeTabDraft('title', 'Tea')
+
+  expect([tabStorage(), readTabDraft('title')]).toEqual([null, null])
+  expect(storage.setItem).not.toHaveBeenCalled()
 })
 
 it('alerts with each notification, even though it replaces the last one', async () => {
