@@ -1,7 +1,10 @@
-# `npm test` audits the packages after each change. This finds advisories that appear between changes. It is a workflow
-# of its own, because GitHub turns off a public repository's scheduled workflows after 60 days without activity.
+# Fails on a high or critical advisory, of which `npm test` only warns. It is a workflow of its own, because GitHub turns
+# off a public repository's scheduled workflows after 60 days without activity.
 name: audit
 on:
+  push:
+    branches: [main]
+  pull_request:
   schedule:
     - cron: "17 5 * * 1"
   workflow_dispatch:

@@ -33,6 +33,32 @@ jobs:
           # The folder itself begins with a dot.
           include-hidden-files: true
           retention-days: 7
+  # What many laptops have. Node 20 makes the command install its own Node 24; Node 26 is used as it is.
+  laptops:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, node: 20 }
+          - { os: ubuntu-latest, node: 26 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm test
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: failure()
+        with:
+          name: results-${{ matrix.os }}-node-${{ matrix.node }}
+          path: tests/.results
+          include-hidden-files: true
+          retention-days: 7
   # In Debian as root, where the command installs WebKit and Firefox itself.
   browsers:
     runs-on: ubuntu-latest
@@ -53,7 +79,7 @@ jobs:
           path: tests/.results
           include-hidden-files: true
           retention-days: 7
-  # The full suite needs Linux. Elsewhere: install, build, start, and take an RSVP.
+  # `test:slow` needs Linux. Elsewhere, this part of it runs: install, build, start, and take an RSVP.
   first-start:
     strategy:
       fail-fast: false

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { parse } from 'yaml'
 
 const folder = '.github/workflows'
 const workflows = readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
@@ -12,9 +13,19 @@ it('runs the same commands as contributors', () => {
     '- run: npm audit --audit-level=high',
     '- run: npm test',
     '- run: npm run test:slow',
+    '- run: npm test',
     '- run: npm run test:browsers',
     '- run: npm run check -- tests/own-sites/first-start.test.ts',
   ])
+})
+
+it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
+  const read = (name: string) => parse(readFileSync(`${folder}/${name}.yml`, 'utf8'))
+  const { strategy, steps } = read('test').jobs.laptops
+
+  expect(strategy.matrix.include).toMatchObject([{ os: 'macos-latest' }, { node: 26 }])
+  expect(steps).toContainEqual({ run: 'npm test' })
+  expect(read('audit').on).toHaveProperty('pull_request')
 })
 
 it('pins actions to a commit, with the version in a comment', () => {
