@@ -28,6 +28,8 @@ export class Host {
   readonly #clients: readonly Client[]
   /** The thumb votes that opened in the same second as one at another table. */
   readonly #together = new Set<Id>()
+  /** For each time that the host ended all timers at once, their timeboxes. */
+  readonly #endedAtOnce: Id[][] = []
 
   /** @param clients - those of one board */
   constructor(clients: readonly Client[]) {
@@ -41,17 +43,37 @@ export class Host {
     const guests = this.#clients.filter(({ person }) => person.role === 'guest')
     for (let look = 1; !isOver(); look++) {
       const { view } = moderator.follower.store.server()
-      this.#noteRounds(view)
-      const orders = [
-        ...ordersFor(view, look % LOOKS_A_BELL === 0).map((order) => ({ by: moderator, order })),
-        ...guests.flatMap((by, at) => turnOf(by.follower.store.server(), look + at).map((order) => ({ by, order }))),
-      ]
-      const end = Date.now() + INSIST_MS
-      await Promise.all(
-        orders.map(({ by, order }, at) => by.insistOn({ id: randomUUID(), ...order }, (look + at) % 2 ? 1 : 0, end)),
-      )
+      const isBell = look % LOOKS_A_BELL === 0
+
+      if (isBell && this.#together.size === 0 && repairsOf(view).length === 0)
+        await this.#endTimersTogether(moderator, view)
+      else {
+        const orders = [
+          ...ordersFor(view, isBell).map((order) => ({ by: moderator, order })),
+          ...guests.flatMap((by, at) => turnOf(by.follower.store.server(), look + at).map((order) => ({ by, order }))),
+        ]
+        await sendAtOnce(orders, look)
+      }
+
       await wait(LOOK_MS)
+      await this.#noteRounds(moderator.boardId)
     }
+  }
+
+  /** Starts a topic at each table, and ends all their timers at once. A timebox has the id of the command that began it. */
+  async #endTimersTogether(by: Client, { tables = [], topics }: BoardView): Promise<void> {
+    const open = topics.filter(isOpen)
+    const starts = tables.map(({ number, current }, at) => {
+      const how = current
+        ? { type: 'next-topic', timeboxId: current.timebox.id }
+        : { type: 'start-topic', table: number }
+      return { by, order: { ...how, id: randomUUID(), topicId: open[at]?.id } }
+    })
+    await sendAtOnce(starts, 0)
+
+    const ends = starts.map(({ order }) => ({ by, order: { type: 'end-timebox', timeboxId: order.id } }))
+    await sendAtOnce(ends, 0)
+    this.#endedAtOnce.push(starts.map(({ order }) => order.id))
   }
 
   /** How often each thing happened that a run must include. */
@@ -70,22 +92,54 @@ export class Host {
     }
   }
 
-  #noteRounds({ tables = [] }: BoardView): void {
-    const rounds = tables.flatMap(({ round }) => (round?.endsAt ? { id: round.id, endsAt: round.endsAt } : []))
-    for (const { id, endsAt } of rounds)
-      if (rounds.some((other) => other.id !== id && Math.abs(other.endsAt - endsAt) < 1_000)) this.#together.add(id)
+  /** Asks the database, because a client may be cut off for as long as a thumb vote lasts. It has its timebox's id. */
+  async #noteRounds(boardId: Id): Promise<void> {
+    // The database may be down. The next look finds the same rows.
+    const stored = await db()
+      .round.findMany({ where: { boardId } })
+      .catch(() => [])
+
+    for (const ids of this.#endedAtOnce) {
+      const rounds = stored.filter(({ id }) => ids.includes(id))
+      for (const { id, openedAt } of rounds) {
+        const near = rounds.filter((other) => Math.abs(other.openedAt.getTime() - openedAt.getTime()) < 1_000)
+        if (near.length > 1) this.#together.add(id)
+      }
+    }
   }
 }
 
-/** What the board lacks. The `bell` moves each table on: it starts a topic, ends its timer, or finishes it. */
-function ordersFor({ stage, phase, tables, topics, removed }: BoardView, bell: boolean): Order[] {
-  // The moderator's random commands reopen a closed board.
-  if (stage === 'closed') return []
+/** Sends the orders at the same time, to the two processes in turn. */
+async function sendAtOnce(orders: { by: Client; order: Order }[], turn: number): Promise<void> {
+  const end = Date.now() + INSIST_MS
+
+  await Promise.all(
+    orders.map(({ by, order }, at) => by.insistOn({ id: randomUUID(), ...order }, (turn + at) % 2 ? 1 : 0, end)),
+  )
+}
+
+const isOpen = ({ status, hidden }: BoardView['topics'][number]) => status === 'open' && !hidden
+
+/** What the board lacks for play at tables. The random commands run out, and may leave it in any state. */
+function repairsOf({ stage, phase, tables, topics, settings, undoable }: BoardView): Order[] {
+  if (stage === 'closed') return [{ type: 'undo', actId: undoable ?? randomUUID() }]
   if (!tables) return [{ type: 'set-tables', count: 3 }]
   if (phase !== 'discussing') return [{ type: 'set-phase', phase: 'discussing' }]
-  const open = topics.filter(({ status, hidden }) => status === 'open' && !hidden)
-  if (open.length < tables.length) return tables.map(() => ({ type: 'propose', title: 'One more topic' }))
+  if (settings.realThumbs) return [{ type: 'change-settings', settings: { realThumbs: false } }]
+
+  const hasTopics = topics.filter(isOpen).length >= tables.length
+  return hasTopics ? [] : tables.map(() => ({ type: 'propose', title: 'One more topic' }))
+}
+
+/** What the moderator does next. The `bell` moves each table on: it starts a topic, ends its timer, or finishes it. */
+function ordersFor(view: BoardView, bell: boolean): Order[] {
+  const repairs = repairsOf(view)
+  if (repairs.length > 0) return repairs
+
+  const { tables = [], topics, removed } = view
   if (!bell) return removed.map(({ id }) => ({ type: 'readmit-participant', participantId: id }))
+
+  const open = topics.filter(isOpen)
   return tables.map(({ number, current }, at) => {
     if (!current) return { type: 'start-topic', topicId: open[at]?.id, table: number }
     return { type: current.roundId ? 'finish-topic' : 'end-timebox', timeboxId: current.timebox.id }
@@ -98,7 +152,7 @@ function turnOf({ view, me }: ClientState, look: number): Order[] {
   const table = view.people.find(({ id }) => id === me?.id)?.table
   if (!table || look % LOOKS_A_MOVE === 0) return [{ type: 'sit', table: ((table ?? look) % view.tables.length) + 1 }]
   const { current, round } = view.tables[table - 1] ?? {}
-  const next = view.topics.find(({ status, hidden }) => status === 'open' && !hidden)
+  const next = view.topics.find(isOpen)
   if (!current) return next ? [{ type: 'start-topic', topicId: next.id, table }] : []
   if (!current.roundId) return []
   const timeboxId = current.timebox.id
