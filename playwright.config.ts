@@ -6,6 +6,7 @@ import { siteLog } from '#tests/support/log'
 import { oidcClient } from '#tests/support/oidc-client'
 import { freePort } from '#tests/support/ports'
 import { requirePreparedClone } from '#tests/support/prepared-clone'
+import { workersHere } from '#tests/support/workers'
 
 // An old Node must get this far, so the imports above use nothing that it lacks, such as `globSync`.
 requirePreparedClone()
@@ -39,7 +40,7 @@ mkdirSync(dirname(siteLog), { recursive: true })
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'tests/.results/e2e',
-  workers: 2,
+  workers: workersHere().browsers,
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
   timeout: 600_000,

@@ -1,12 +1,14 @@
 import { defineConfig, type Plugin } from 'vitest/config'
+import { GivenOrderSequencer } from './tests/support/file-order.ts'
 import { requirePreparedClone } from './tests/support/prepared-clone.ts'
+import { workersHere } from './tests/support/workers.ts'
 
 requirePreparedClone()
 
 /** Files share a worker's modules and connections, which saves more than half of the CPU time. */
 const shared = {
   isolate: false,
-  maxWorkers: 2,
+  maxWorkers: workersHere().vitest,
   // A busy machine can stall for longer than the default of one second.
   expect: { poll: { timeout: 20_000 } },
 }
@@ -74,6 +76,7 @@ const longIntegration = [
 
 export default defineConfig({
   test: {
+    sequence: { sequencer: GivenOrderSequencer },
     projects: [
       {
         plugins: [asBuilt],

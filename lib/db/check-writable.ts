@@ -1,3 +1,4 @@
+import { singleton } from '#lib/singleton'
 import { db } from './client.ts'
 import { isDiskFull } from './disk-space.ts'
 import { isOutage } from './outage.ts'
@@ -7,7 +8,7 @@ const cacheMs = 5_000
 
 type Outcome = 'up' | 'disk-full' | 'read-only'
 
-let last: { at: number; answer: Promise<Outcome> } | null = null
+const last = singleton<{ at: number; answer: Promise<Outcome> }>('last-write-check')
 
 /**
  * Tests whether the database accepts writes, and caches the result for five seconds. The test writes a few hundred KB,
@@ -15,8 +16,8 @@ let last: { at: number; answer: Promise<Outcome> } | null = null
  */
 export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
-  if (!last || now - last.at > cacheMs) last = { at: now, answer: tryTestWrite() }
-  return last.answer
+  if (!last.value || now - last.value.at > cacheMs) last.value = { at: now, answer: tryTestWrite() }
+  return last.value.answer
 }
 
 async function tryTestWrite(): Promise<Outcome> {

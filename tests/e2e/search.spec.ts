@@ -6,12 +6,15 @@ import { signInAs } from '#tests/support/site'
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Search' })
 const field = (page: Page) => dialog(page).getByRole('combobox', { name: 'Search for' })
 
-/** Presses Ctrl+K until the dialog is open: the page may not be ready at first. */
+/** Presses Ctrl+K, or ⌘K on a Mac, until the dialog is open: the page may not be ready at first. */
 async function openSearch(page: Page): Promise<void> {
+  // The page decides, so ask it. Playwright's ControlOrMeta goes by the machine.
+  const isMac = await page.evaluate(() => navigator.platform.startsWith('Mac'))
+
   await expect(async () => {
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press(isMac ? 'Meta+k' : 'Control+k')
     await expect(field(page)).toBeFocused({ timeout: 2_000 })
-  }).toPass()
+  }).toPass({ timeout: 90_000 })
 }
 
 test('Ctrl+K finds a page with the keyboard alone, and Escape returns to what was being typed', async ({ page }) => {

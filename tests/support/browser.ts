@@ -13,7 +13,7 @@ export const test = base.extend({
   browser: [
     async ({ browser }, use) => {
       const newContext = browser.newContext.bind(browser)
-      browser.newContext = async (options) => waitInNewPages(await newContext(options))
+      browser.newContext = async (options) => waitInNewPages(await claimPlatform(await newContext(options)))
       await use(browser)
     },
     { scope: 'worker' },
@@ -23,6 +23,15 @@ export const test = base.extend({
 /** Skips the running test unless this machine has `what`. The run names that at its end. */
 export function needs(what: string, present: unknown): asserts present {
   test.skip(!present, `needs ${what}`)
+}
+
+/** With QUORUM_E2E_PLATFORM=MacIntel, pages take the browser for a Mac's, and expect its shortcuts. */
+async function claimPlatform(context: BrowserContext): Promise<BrowserContext> {
+  const platform = process.env.QUORUM_E2E_PLATFORM
+  if (platform)
+    await context.addInitScript((value) => void Object.defineProperty(navigator, 'platform', { value }), platform)
+
+  return context
 }
 
 function waitInNewPages(context: BrowserContext): BrowserContext {

@@ -43,12 +43,30 @@ export const chromiumArgs: string[] = [
   `--disable-features=${[...playwrightsOwn, ...addressBar].join(',')}`,
 ]
 
-/** The first Chromium that runs: CHROMIUM_PATH, one on the PATH, or Playwright's. Undefined if there is none. */
+/** The first Chromium that runs: CHROMIUM_PATH, one on the PATH, Playwright's, or an installed Chrome or Edge. */
 export function findChromium(): string | undefined {
   if (process.env.CHROMIUM_PATH) return runs(process.env.CHROMIUM_PATH) ? process.env.CHROMIUM_PATH : undefined
+
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
   const onPath = NAMES.flatMap((name) => folders.map((folder) => join(folder, name)))
-  return [...onPath, chromium.executablePath()].find(runs)
+  return [...onPath, chromium.executablePath(), ...installedBrowserPaths(process.platform, process.env)].find(runs)
+}
+
+/** Where Chrome and Edge install themselves: the places of Playwright's channels, and a Mac user's own applications. */
+export function installedBrowserPaths(platform: NodeJS.Platform, env: Partial<NodeJS.ProcessEnv>): string[] {
+  if (platform === 'darwin') {
+    const folders = ['/Applications', ...(env.HOME ? [`${env.HOME}/Applications`] : [])]
+    const names = ['Google Chrome', 'Microsoft Edge', 'Chromium']
+    return names.flatMap((name) => folders.map((folder) => `${folder}/${name}.app/Contents/MacOS/${name}`))
+  }
+
+  if (platform === 'win32') {
+    const folders = [env.LOCALAPPDATA, env.PROGRAMFILES, env['PROGRAMFILES(X86)']].filter(Boolean)
+    const programs = ['Google\\Chrome\\Application\\chrome.exe', 'Microsoft\\Edge\\Application\\msedge.exe']
+    return programs.flatMap((program) => folders.map((folder) => `${folder}\\${program}`))
+  }
+
+  return ['/opt/google/chrome/chrome', '/opt/microsoft/msedge/msedge']
 }
 
 /** Some systems have only a stub that explains how to install the browser. */
@@ -58,5 +76,9 @@ function runs(path: string): boolean {
   } catch {
     return false
   }
+
+  // On Windows, --version opens a window instead.
+  if (process.platform === 'win32') return true
+
   return spawnSync(path, ['--version', ...chromiumArgs], { timeout: 20_000 }).status === 0
 }

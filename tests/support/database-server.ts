@@ -5,6 +5,7 @@ import type { TestProject } from 'vitest/node'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/read-migration-files'
+import { workersHere } from '#tests/support/workers'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -15,7 +16,8 @@ declare module 'vitest' {
 
 /** Starts one PostgreSQL for the run, without fsync, with a migrated template for the workers to copy. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const server = await startEmbeddedPostgres(resolve('.data/test'), { durable: false })
+  const options = { durable: false, maxConnections: workersHere().databaseConnections }
+  const server = await startEmbeddedPostgres(resolve('.data/test'), options)
   const prefix = `quorum_test_${process.pid}_`
   project.provide('database', { serverUrl: server.url, template: await makeTemplate(server), prefix })
   return async () => {

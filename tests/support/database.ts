@@ -1,10 +1,13 @@
 import { Client } from 'pg'
 import { afterAll, beforeEach, inject } from 'vitest'
 import type { Hub } from '#lib/board/live/hub'
+import { connectionPoolsByName } from '#lib/db/client'
 import { readEnv, setEnv } from '#lib/env'
+import { closeRateLimiters } from '#lib/http/rate-limits'
 import { defaultLanguage, setSiteLanguage } from '#lib/language'
 import type { listener } from '#lib/realtime/postgres-listener'
 import { singleton } from '#lib/singleton'
+import { keepBetweenFiles } from '#tests/support/left-running'
 import { emptyTables } from '#tests/support/rows'
 
 // Setup of each integration test file: gives the worker its own database, emptied before each test. The files of a worker
@@ -25,11 +28,14 @@ setEnv(read.env)
 
 beforeEach(resetDatabase)
 afterAll(closeBoards)
+afterAll(closeRateLimiters)
+keepBetweenFiles('connections', unrefIdleConnections)
 
-/** Empties the worker's database. */
+/** Empties the worker's database, and forgets what the site remembers of it. */
 export async function resetDatabase(): Promise<void> {
   await (await resetter()).query(emptyTables)
   setSiteLanguage(defaultLanguage)
+  singleton('last-write-check').value = undefined
 }
 
 /** Closes what streams have opened. The next file opens its own, as a new process would. */
@@ -42,6 +48,22 @@ async function closeBoards(): Promise<void> {
 
   hub.value = undefined
   postgresListener.value = undefined
+}
+
+/** What pg has, but doesn't declare. A pool refs a connection again when it hands it out. */
+type Unref = { unref(): void }
+type WithIdle = { _idle: { client: Unref; timeoutId?: Unref }[] }
+
+/** A connection that is still in use stays referenced, and fails the file. */
+function unrefIdleConnections(): void {
+  const idle = [...connectionPoolsByName().values()].flatMap((pool) => (pool as unknown as WithIdle)._idle)
+  for (const { client, timeoutId } of idle) {
+    client.unref()
+    timeoutId?.unref()
+  }
+
+  const resetConnection = kept.value as Unref | undefined
+  resetConnection?.unref()
 }
 
 async function resetter(): Promise<Client> {

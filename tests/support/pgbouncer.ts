@@ -43,7 +43,7 @@ export async function startPgBouncer(
   const url = Object.assign(new URL(databaseUrl), { port: String(port) }).href
   const start = async () => {
     const child = spawn(program, [file], { ...account, cwd: '/', stdio: 'ignore' })
-    await vi.waitFor(() => ask(url), { timeout: 10_000, interval: 20 })
+    await vi.waitFor(() => ask(url), { timeout: 50_000, interval: 20 })
     return child
   }
   let child = await start()

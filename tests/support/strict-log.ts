@@ -1,5 +1,5 @@
 import pino, { type Logger } from 'pino'
-import { afterAll, afterEach } from 'vitest'
+import { afterEach, aroundAll } from 'vitest'
 import { singleton } from '#lib/singleton'
 
 // A warning or an error in the site's log fails its test, unless `allowLog` names it.
@@ -30,10 +30,12 @@ export function failOnLog(): void {
     if (unexpected.length > 0) throw new Error(`The site logged:\n${unexpected.map(describeLine).join('\n')}`)
   }
   afterEach(check)
-  afterAll(() => {
+  aroundAll(async (runFile) => {
     try {
+      await runFile()
       check()
     } finally {
+      lines.length = 0
       allowed.clear()
     }
   })

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, type MockInstance, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, type MockInstance, vi } from 'vitest'
+import { failOnLeftRunning } from '#tests/support/left-running'
 import { failOnLog } from '#tests/support/strict-log'
 
 // An unexpected console.error fails its test. A test that expects one clears the record with mockClear().
@@ -15,4 +16,13 @@ afterEach(() => {
   expect(calls, 'console.error was called').toEqual([])
 })
 
+// The worker's next file starts with the real globals.
+afterAll(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.unstubAllEnvs()
+})
+
+// In this order, the log is read after the file's last work has ended.
 failOnLog()
+failOnLeftRunning()

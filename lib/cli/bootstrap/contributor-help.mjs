@@ -7,12 +7,14 @@
 export const envFile = ['--env-file=FILE', 'read settings from a file with NAME=value lines']
 /** @type {Option} */
 const date = ['--date DATE', 'run the tests on another day, such as 2028-02-29']
+/** @type {Option} */
+const inOrder = ['--in-order', 'run the files in one worker, in the given order']
 
 /** @type {Record<string, Help>} */
 export const contributorHelp = {
   dev: { does: 'Run the site with hot reload.', takes: '', options: [envFile] },
-  test: { does: 'Run the main tests, or only these files.', takes: '[FILE...]', options: [date] },
-  'test-slow': { does: 'Run the long tests, or only these files.', takes: '[FILE...]', options: [date] },
+  test: { does: 'Run the main tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
+  'test-slow': { does: 'Run the long tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
   'test-server': { does: 'Run the tests of setup on Debian, as root.', takes: '', options: [] },
   check: { does: 'Run types, lint and unit tests, or only these test files.', takes: '[FILE...]', options: [] },

@@ -49,12 +49,13 @@ export async function startPostmaster(
   dataDir: string,
   password: string,
   durable: boolean,
+  maxConnections = 100,
 ): Promise<Postmaster> {
   const end = Date.now() + LEFTOVER_MS
   const refused = new Set<number>()
   for (;;) {
     const port = await choosePort(dataDir, refused)
-    const attempt = await tryStartPostmaster(launchConfig, dataDir, port, password, durable)
+    const attempt = await tryStartPostmaster(launchConfig, dataDir, port, password, durable, maxConnections)
     if (attempt.pid) return { pid: attempt.pid, port }
     if (/could not create any TCP\/IP sockets|Address already in use/.test(attempt.log)) refused.add(port)
     else if (!/postmaster\.pid|shared memory block/.test(attempt.log) || Date.now() > end) {
@@ -119,11 +120,13 @@ async function tryStartPostmaster(
   port: number,
   password: string,
   durable: boolean,
+  maxConnections: number,
 ): Promise<Attempt> {
   const logFile = join(dataDir, 'postgres.log')
   const size = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0
   const log = openSync(logFile, size > LOG_LIMIT ? 'w' : 'a', 0o600)
-  const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=100', 'jit=off']
+  const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'jit=off']
+  settings.push(`max_connections=${maxConnections}`)
   settings.push('timezone=UTC', 'log_timezone=UTC')
   // Keeps error details and failed statements out of PostgreSQL's log, because they contain user input.
   settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')

@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { platform } from 'node:process'
+import { pid as ownId, platform } from 'node:process'
 
 /** Whether a process with this id exists and is not a zombie. */
 export function isProcessAlive(pid: number): boolean {
@@ -32,7 +32,7 @@ export function processesWorkingInFolder(folder: string): number[] | undefined {
 
 /** All process ids. Undefined without /proc. */
 function allProcessIds(): number[] | undefined {
-  if (platform !== 'linux') return undefined
+  if (platform !== 'linux' || !existsSync(`/proc/${ownId}`)) return undefined
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)

@@ -32,9 +32,9 @@ export type EmbeddedDatabase = {
 
 /**
  * Options for tests. `durable: false` turns off fsync. `copies` overrides the folder that PostgreSQL's programs may be
- * copied to when we run as root.
+ * copied to when we run as root. `maxConnections` replaces the limit of 100.
  */
-export type EmbeddedOptions = { durable?: boolean; copies?: string }
+export type EmbeddedOptions = { durable?: boolean; copies?: string; maxConnections?: number }
 
 /**
  * Starts the PostgreSQL in `<dataDir>/postgres`, or joins it if it is running. Creates its files the first time. It
@@ -55,7 +55,9 @@ export async function startEmbeddedPostgres(dataDir: string, options: EmbeddedOp
       assertNoOrphanedServer(launchConfig)
       await ensureCluster(launchConfig, password)
       const running = await findReusablePostmaster(launchConfig, password)
-      const { pid, port } = running ?? (await startPostmaster(launchConfig, folder, password, options.durable ?? true))
+      const { pid, port } =
+        running ??
+        (await startPostmaster(launchConfig, folder, password, options.durable ?? true, options.maxConnections))
       await registerProcess(folder, key)
       const release = async () => {
         if (!(await unregisterProcess(folder, key))) return

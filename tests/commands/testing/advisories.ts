@@ -12,18 +12,25 @@ export function readAudit(output: string): { high: number; critical: number } | 
   }
 }
 
-/**
- * Counts high-severity advisories for the dependencies. Skipped if the registry has none to report.
- */
-export async function advisories(): Promise<Count> {
-  const args = ['audit', '--json', '--audit-level=high', '--prefix', root]
-  const { output } = await runChildProgram('npm', args, { timeoutMs: 30_000 })
+/** An advisory is only a warning, because it can appear without any change of the code. The workflow `audit` fails on it. */
+export function countAudit(output: string): Count {
   const found = readAudit(output)
   if (!found) {
     const tests = [{ name: 'npm audit', ms: 0, skipped: 'needs a registry that reports security advisories' }]
     return { passed: 0, failed: 0, skipped: 1, tests }
   }
+
   const { high, critical } = found
-  if (high + critical > 0) console.log(`advisories: ${high} high, ${critical} critical; see npm audit`)
-  return { passed: high + critical > 0 ? 0 : 1, failed: high + critical > 0 ? 1 : 0, skipped: 0 }
+  if (high + critical === 0) return { passed: 1, failed: 0, skipped: 0 }
+
+  const warning = `The packages have security advisories: ${high} high, ${critical} critical. Run npm audit to see them.`
+  return { passed: 0, failed: 0, skipped: 0, warning }
+}
+
+/** Asks the registry for high and critical advisories about the dependencies. */
+export async function advisories(): Promise<Count> {
+  const args = ['audit', '--json', '--audit-level=high', '--prefix', root]
+  const { output } = await runChildProgram('npm', args, { timeoutMs: 30_000 })
+
+  return countAudit(output)
 }

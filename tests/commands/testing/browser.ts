@@ -27,7 +27,7 @@ export async function ensureChromium(): Promise<string> {
   }
   throw new Refusal(
     'The end-to-end tests need Chromium: there is none here, and it could not be installed. Install the package ' +
-      '"chromium" or Google Chrome, or name one: CHROMIUM_PATH=/path/to/chromium npm test',
+      '"chromium", Google Chrome or Microsoft Edge, or name one: CHROMIUM_PATH=/path/to/chromium npm test',
   )
 }
 

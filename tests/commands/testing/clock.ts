@@ -4,6 +4,7 @@ import { runChildProgram } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
 import { mayInstall } from '#tests/commands/testing/browser'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { ensureProgram } from '../../../lib/programs/install.mjs'
 
 const TIMEOUT_MS = 4 * 60_000
 
@@ -51,7 +52,11 @@ export async function fakeTimeEnvOfDate(date: string | undefined): Promise<Recor
   const moment = new Date(/^\d{4}-\d\d-\d\d$/.test(date) ? `${date}T12:00:00Z` : date)
   if (Number.isNaN(moment.getTime())) throw new Refusal('Write the date like this: npm test -- --date 2028-02-29')
   const library = await findLibfaketime()
-  if (!library) throw new Refusal('This needs libfaketime. Install the package "faketime".')
+  if (!library) throw new Refusal('This needs Linux and libfaketime. Install the package "faketime".')
+
+  // On another date, the certificate of its download may not be valid. A failure is reported when the database opens.
+  await ensureProgram('postgresql').catch(() => {})
+
   printStep(`for the tests it is ${moment.toISOString()}`)
   return fakeTimeEnv(library, moment)
 }

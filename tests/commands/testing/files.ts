@@ -1,4 +1,6 @@
+import { statSync } from 'node:fs'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
+import { Refusal } from '#lib/cli/command/refusal'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { playwright, vitest } from '#tests/commands/testing/suites'
@@ -7,6 +9,19 @@ import type { Tally } from '#tests/commands/testing/tally'
 const isBrowser = (file: string) => /(?:^|[\\/])e2e(?:[\\/]|$)|\.spec\.ts$/.test(file)
 const needsBuild = (file: string) => /(?:^|tests[\\/])(?:own-sites|site|journey|browsers)(?:[\\/]|$)/.test(file)
 const nameOf = (group: string[]) => (group.length === 1 ? (group[0] ?? '') : `${group.length} files`)
+
+/**
+ * The environment in which one worker runs these files in this order. Playwright keeps its own order, which is fixed.
+ * @throws Refusal unless all are files
+ */
+export function inOrderEnv(files: string[]): Record<string, string> {
+  if (files.length === 0) throw new Refusal('Name the files after --in-order, as a failed run prints them.')
+
+  const other = files.find((file) => !statSync(file, { throwIfNoEntry: false })?.isFile())
+  if (other !== undefined) throw new Refusal(`--in-order takes the paths of test files, and ${other} is none.`)
+
+  return { QUORUM_TEST_WORKERS: '1', QUORUM_TEST_ORDER: JSON.stringify(files) }
+}
 
 /** Runs only these test files, of any kind. For those that need a site, it builds and starts one. */
 export async function runFiles(

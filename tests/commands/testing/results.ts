@@ -20,6 +20,8 @@ type VitestFile = {
 type Run = {
   annotations?: { description?: string }[]
   duration: number
+  parallelIndex?: number
+  startTime?: string
   status?: string
   errors?: { message?: string }[]
 }
@@ -61,6 +63,35 @@ function ofSuite({ specs = [], suites = [] }: Suite): Result[] {
   return [...own, ...suites.flatMap(ofSuite)]
 }
 
+/** For each worker in a JSON report of Playwright, the files that it ran, in order. */
+export function workerOrdersIn(report: string): string[][] {
+  const { suites } = JSON.parse(report) as { suites: Suite[] }
+  const runs = suites.flatMap(runsOf).filter(({ parallelIndex = -1 }) => parallelIndex >= 0)
+  const inOrder = runs.toSorted((a, b) => Date.parse(a.startTime ?? '') - Date.parse(b.startTime ?? ''))
+
+  const workers = Map.groupBy(inOrder, ({ parallelIndex }) => parallelIndex)
+  return [...workers.values()].map((those) => [...new Set(those.map(({ file }) => `tests/e2e/${file}`))])
+}
+
+function runsOf({ specs = [], suites = [] }: Suite): (Run & { file: string })[] {
+  const own = specs.flatMap(({ file, tests }) =>
+    tests.flatMap(({ results }) => results.map((run) => ({ ...run, file }))),
+  )
+  return [...own, ...suites.flatMap(runsOf)]
+}
+
+/** For each worker, the command that runs its files again in the same order. Says which workers had a failed test. */
+export function commandsToRepeat(orders: readonly string[][], tests: readonly Result[]): string[] {
+  const failedFiles = new Set(tests.filter(hasFailed).map(fileOf))
+
+  return orders.flatMap((files, at) => [
+    `  worker ${at + 1}${files.some((file) => failedFiles.has(file)) ? ', which had a failure' : ''}:`,
+    `      npm test -- --in-order ${files.join(' ')}`,
+  ])
+}
+
+const fileOf = ({ name }: Result) => name.split(': ')[0]
+
 /** Whether a test failed. */
 export function hasFailed({ error }: Result): boolean {
   return error !== undefined
@@ -87,8 +118,6 @@ export function skips(tests: readonly Result[]): string[] {
   const skipped = tests.filter((test) => test.skipped)
   return [...Map.groupBy(skipped, (test) => test.skipped)].flatMap(([reason, those]) => [
     `  ${reason}`,
-    ...[...Map.groupBy(those, ({ name }) => name.split(': ')[0])].map(
-      ([file, { length }]) => `      ${length} in ${file}`,
-    ),
+    ...[...Map.groupBy(those, fileOf)].map(([file, { length }]) => `      ${length} in ${file}`),
   ])
 }

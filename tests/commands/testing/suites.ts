@@ -2,10 +2,19 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { runTool } from '#lib/cli/command/run'
-import { hasFailed, type Result, resultsIn } from '#tests/commands/testing/results'
+import { hasFailed, type Result, resultsIn, workerOrdersIn } from '#tests/commands/testing/results'
 
 /** The result of a suite. A check that has no tests, such as lint, counts as one test. */
-export type Count = { passed: number; failed: number; skipped: number; tests?: Result[] }
+export type Count = {
+  passed: number
+  failed: number
+  skipped: number
+  tests?: Result[]
+  /** For each worker, the files that it ran, in order. */
+  orders?: string[][]
+  /** Shown at the end of the run, which it doesn't fail. */
+  warning?: string
+}
 
 /** A project in vitest.config.ts. */
 export type Project =
@@ -43,12 +52,26 @@ export async function vitest(
   { files = [], later = false, env = {} }: SuiteOptions & { files?: string[]; later?: boolean } = {},
 ): Promise<Count> {
   const file = freshFile(project ?? 'files')
+  const orderFile = freshFile(`${project ?? 'files'}-order`)
+
   // When suites run in parallel, a line for each file would bury the totals.
-  const reporters = [`--reporter=${later ? 'minimal' : 'default'}`, '--reporter=json', `--outputFile.json=${file}`]
+  const reporters = [
+    `--reporter=${later ? 'minimal' : 'default'}`,
+    '--reporter=json',
+    `--outputFile.json=${file}`,
+    '--reporter=./tests/support/file-order.ts',
+  ]
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
-  const { code, output } = await runTool('vitest', args, { show: !later, env })
+  const { code, output } = await runTool('vitest', args, {
+    show: !later,
+    env: { ...env, QUORUM_TEST_ORDER_REPORT: orderFile },
+  })
   if (later) console.log(output)
-  return countOrFail(code, () => countVitest(readFileSync(file, 'utf8')))
+
+  return countOrFail(code, () => ({
+    ...countVitest(readFileSync(file, 'utf8')),
+    orders: JSON.parse(readFileSync(orderFile, 'utf8')),
+  }))
 }
 
 /** Runs Playwright with this Chromium against the production build: all tests, or only these files on a separate site. */
@@ -83,7 +106,13 @@ export function countVitest(report: string): Count {
 /** The counts in a Playwright JSON report. */
 export function countPlaywright(report: string): Count {
   const { expected, unexpected, flaky, skipped } = JSON.parse(report).stats
-  return { passed: expected + flaky, failed: unexpected, skipped, tests: resultsIn(report) }
+  return {
+    passed: expected + flaky,
+    failed: unexpected,
+    skipped,
+    tests: resultsIn(report),
+    orders: workerOrdersIn(report),
+  }
 }
 
 /** The last line of a test run. */

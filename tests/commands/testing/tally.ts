@@ -1,18 +1,21 @@
 import { printStep } from '#lib/cli/command/steps'
 import { environmentNames } from '#lib/env'
-import { failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
+import { commandsToRepeat, failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
 import { type Count, lastLine } from '#tests/commands/testing/suites'
+
+type NamedCount = Count & { name: string }
 
 /** Runs suites and adds up their results. */
 export type Tally = {
   run(name: string, suite: () => Promise<Count>): Promise<Count>
   sum(): Count
   results(): Result[]
+  suites(): NamedCount[]
 }
 
 /** Creates an empty tally. A suite that throws counts as one failure, and the others continue. */
 export function newTally(): Tally {
-  const counts: Count[] = []
+  const counts: NamedCount[] = []
   const results: Result[] = []
   const add = (key: 'passed' | 'failed' | 'skipped') => counts.reduce((total, count) => total + count[key], 0)
   return {
@@ -22,7 +25,7 @@ export function newTally(): Tally {
         return { passed: 0, failed: 1, skipped: 0 }
       })
       const { failed, tests = [] } = count
-      counts.push(count)
+      counts.push({ ...count, name })
       results.push(...tests)
       if (failed > 0 && !tests.some(hasFailed)) results.push({ name, ms: 0, error: 'See its output above.' })
       printStep(`${name}: ${lastLine(count)}`)
@@ -30,6 +33,7 @@ export function newTally(): Tally {
     },
     sum: () => ({ passed: add('passed'), failed: add('failed'), skipped: add('skipped') }),
     results: () => results,
+    suites: () => counts,
   }
 }
 
@@ -39,10 +43,21 @@ export function newTally(): Tally {
  */
 export function printSummary(tally: Tally): boolean {
   const sum = tally.sum()
+
+  for (const suite of tally.suites()) printOrdersIfFailed(suite)
   if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)
+  for (const { warning } of tally.suites()) if (warning) console.log(`\nWarning: ${warning}`)
   console.log(`\n${lastLine(sum)}`)
+
   return sum.failed === 0 && sum.passed > 0
+}
+
+/** A failure may come from an earlier file of the same worker. */
+function printOrdersIfFailed({ name, failed, orders = [], tests = [] }: NamedCount): void {
+  if (failed === 0 || orders.every((files) => files.length < 2)) return
+
+  console.log(`\nEach worker’s files in order (${name}):\n${commandsToRepeat(orders, tests).join('\n')}`)
 }
 
 /** Removes the settings of a local site from the environment, because tests bring their own. */

@@ -3,7 +3,7 @@ import { runCommand } from '#lib/cli/command/steps'
 import { ensureBuild } from '#lib/cli/serve/build'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { fakeTimeEnvOfDate } from '#tests/commands/testing/clock'
-import { runFiles } from '#tests/commands/testing/files'
+import { inOrderEnv, runFiles } from '#tests/commands/testing/files'
 import { slowest } from '#tests/commands/testing/results'
 import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
@@ -13,14 +13,18 @@ type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; brow
 
 type Tier = 'main' | 'slow'
 
+const options = { date: { type: 'string' }, 'in-order': { type: 'boolean' } } as const
+
 /**
  * Runs one of the two tiers of tests, to the end even after failures, and prints the total. With `-- FILE...` it runs only
- * these files. With `-- --date 2028-02-29` the tests, their sites and databases run on that date.
+ * these files. With `-- --date 2028-02-29` the tests, their sites and databases run on that date. With `--in-order`
+ * the files run in one worker, in the given order.
  */
 export function runTier(tier: Tier, run: (suites: Suites) => Promise<void>): Promise<void> {
   return runCommand(async (lifecycle) => {
-    const { values, positionals: files } = parseArgs({ allowPositionals: true, options: { date: { type: 'string' } } })
-    const env = await fakeTimeEnvOfDate(values.date)
+    const { values, positionals: files } = parseArgs({ allowPositionals: true, options })
+    const order = values['in-order'] ? inOrderEnv(files) : {}
+    const env = { ...order, ...(await fakeTimeEnvOfDate(values.date)) }
     clearSiteSettings()
 
     const tally = newTally()

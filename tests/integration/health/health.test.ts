@@ -101,9 +101,7 @@ async function asOwner(text: string) {
   await owner.end()
 }
 
-/**
- * Reads the health after the cache has expired. The time is far from that of other tests, so that no cached result remains.
- */
+/** Reads the health after the cache has expired. */
 let moment = 1e9
 async function readLater() {
   moment += 5_001

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import { type AddressInfo, isIPv6 } from 'node:net'
+import { type AddressInfo, connect, isIPv6 } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { text } from 'node:stream/consumers'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -111,11 +111,29 @@ async function detailsAt(site: string, headers: Record<string, string> = {}): Pr
 }
 const all = ['status', 'process', 'database', 'worker', 'queue', 'problems', 'freeBytes', 'lastBackupAt']
 
+/** A laptop's firewall or VPN may drop connections to its own address. */
+async function reachesItself(host: string): Promise<boolean> {
+  const probe = createServer().listen(0, host)
+
+  try {
+    await once(probe, 'listening')
+    const socket = connect((probe.address() as AddressInfo).port, host)
+    await once(socket, 'connect', { signal: AbortSignal.timeout(10_000) }).finally(() => socket.destroy())
+    return true
+  } catch {
+    return false
+  } finally {
+    probe.close()
+  }
+}
+
 // Without link-local addresses, which also need the name of their interface.
-const outside = Object.values(networkInterfaces())
+const ownAddresses = Object.values(networkInterfaces())
   .flatMap((all) => all ?? [])
   .filter(({ internal, address }) => !internal && !/^fe[89ab]/i.test(address))
   .map(({ address }) => address)
+const reached = await Promise.all(ownAddresses.map(reachesItself))
+const outside = ownAddresses.filter((_, at) => reached[at])
 const [address = ''] = outside
 const anywhere = isIPv6(address) ? '::' : '0.0.0.0'
 
@@ -137,7 +155,7 @@ it.each([[['127.0.0.1']], [[]]])('has no local routes in production, with truste
     expect(await detailsAt(site, headers as Record<string, string>)).toEqual(['status'])
 })
 
-describe('from the network', needs('a network address', outside.length > 0), () => {
+describe('from the network', needs('a network address that this machine can reach', outside.length > 0), () => {
   it.each(outside)('shows the site at %s, but hides local routes', async (own) => {
     const site = (await open(isIPv6(own) ? '::' : '0.0.0.0'))(own)
     expect(await askAll(site)).toEqual(every(404, 200))

@@ -1,7 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { db, disconnect, transaction } from '#lib/db/client'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
@@ -11,6 +10,7 @@ import { runHealthChecks } from '#lib/health/queries'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
+import { log } from '#lib/log'
 import { singleton } from '#lib/singleton'
 import { workers } from '#lib/wire'
 import { anEvent, aRequest } from '#tests/support/factories'
@@ -77,7 +77,8 @@ async function start(databaseUrl: string, change: Partial<Workers> = {}): Promis
   worker = await startWorker({ ...workers, ...change })
 }
 
-const soon = (what: () => void | Promise<void>) => vi.waitFor(what, { timeout: 20_000, interval: 20 })
+/** After a restart, the worker pauses for up to 15 seconds between attempts, and a busy machine adds to that. */
+const soon = (what: () => void | Promise<void>) => vi.waitFor(what, { timeout: 100_000, interval: 20 })
 
 /** Requests an RSVP for this address, which sends it a mail. */
 const ask = async (to: string) => aRequest(await anEvent(), to)
@@ -107,7 +108,7 @@ it.each([
   await soon(async () => expect(await jobs()).toEqual([]))
   expect(await db().outgoingMail.count({ where: { sentAt: null } })).toBe(0)
   // The worker's sign of life has a connection of its own.
-  await expect.poll(() => runHealthChecks()).toMatchObject({ status: 'ok', worker: 'up' })
+  await soon(async () => expect(await runHealthChecks()).toMatchObject({ status: 'ok', worker: 'up' }))
 })
 
 it('resumes after the database was down when a job finished, and runs that job again', async () => {
@@ -132,6 +133,9 @@ it('resumes after the database was down when a job finished, and runs that job a
 it('runs jobs again that failed while the database was down', async () => {
   // As many as run at the same time.
   const boards = [newId(), newId(), newId(), newId()]
+  // graphile-worker logs a job's error just before it tries to record it.
+  const warn = vi.spyOn(log(), 'warn')
+  const failures = () => warn.mock.calls.filter(([, message]) => /^Failed task .*no database/.test(`${message}`))
   const runs: string[] = []
   const { promise: stopped, resolve: stop } = Promise.withResolvers<void>()
   await start(server.url, {
@@ -141,7 +145,7 @@ it('runs jobs again that failed while the database was down', async () => {
       if (runs.length === boards.length) await server.stop().then(stop)
       await stopped
       // One after another, so that each failure is recorded by itself.
-      await wait(100 * runs.indexOf(boardId))
+      await soon(() => expect(failures()).toHaveLength(runs.indexOf(boardId)))
       throw new Error('no database')
     },
   })
@@ -149,7 +153,7 @@ it('runs jobs again that failed while the database was down', async () => {
     for (const boardId of boards) await enqueueJob(tx, 'board-closed', { boardId })
   })
   await stopped
-  await wait(500)
+  await soon(() => expect(failures()).toHaveLength(boards.length))
   server = await startEmbeddedPostgres(folder, { durable: false })
   await soon(async () => expect(await jobs()).toEqual([]))
   expect(new Set(runs.slice(boards.length))).toEqual(new Set(boards))

@@ -5,12 +5,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { needs } from '#tests/support/needs'
+import { hasProgram, needs } from '#tests/support/needs'
 import { mayMount, smallDisk, withOwnMounts } from '#tests/support/own-mounts'
 
 // The image itself is built and run by .github/workflows/container.yml.
 
 const entrypoint = 'lib/cli/container/entrypoint.sh'
+const hasTools = hasProgram('flock') && hasProgram('findmnt')
+const needsTools = needs('Linux’s flock and findmnt', hasTools)
 const envOf = (more: object) => ({ PATH: process.env.PATH, NODE_ENV: 'test' as const, ...more })
 
 function enter(settings: Record<string, string>): [status: number | null, said: string] {
@@ -25,7 +27,7 @@ function aVolume(): string {
   return folder
 }
 
-it('lets one container at a time use a volume’s database, also after a kill', async () => {
+it('lets one container at a time use a volume’s database, also after a kill', needsTools, async () => {
   const QUORUM_DATA = aVolume()
   const pidFile = join(QUORUM_DATA, 'postgres', 'postmaster.pid')
   const first = spawn('sh', [entrypoint, 'sh', '-c', 'echo ran; exec cat'], { env: envOf({ QUORUM_DATA }) })
@@ -42,20 +44,24 @@ it('lets one container at a time use a volume’s database, also after a kill', 
   expect(enter({ QUORUM_DATA })).toEqual([0, 'ran'])
 })
 
-it('refuses a public site whose database would be lost with the container', () => {
+it('refuses a public site whose database would be lost with the container', needsTools, () => {
   const site = { SITE_URL: 'https://meet.example.org', QUORUM_DATA: '/' }
   expect(enter(site)).toEqual([1, expect.stringContaining('Mount a volume')])
   expect(enter({ ...site, DATABASE_URL: 'postgresql://db.example.org/quorum' })).toEqual([0, 'ran'])
 })
 
-it('takes a bind mount on the same device for a volume, but not a tmpfs', needs('mount namespaces', mayMount), () => {
-  const run = `QUORUM_DATA="$FOLDER" sh ${entrypoint} sh -c 'echo "volume: $QUORUM_VOLUME"'`
-  const site = { SITE_URL: 'https://meet.example.org' }
-  // Through a folder of the clone, because the temporary folder may itself be a tmpfs.
-  const onDisk = `FOLDER=$(mktemp -d -p .data); trap 'umount $FOLDER; rm -r $FOLDER' EXIT; mount --bind $FOLDER $FOLDER`
-  expect(withOwnMounts(`mkdir -p .data; ${onDisk}; ${run}`, site).stdout).toBe('volume: true\n')
-  expect(withOwnMounts(`${smallDisk}; ${run}`, site).stdout).toBe('volume: \n')
-})
+it(
+  'takes a bind mount on the same device for a volume, but not a tmpfs',
+  needs('mount namespaces, flock and findmnt', mayMount && hasTools),
+  () => {
+    const run = `QUORUM_DATA="$FOLDER" sh ${entrypoint} sh -c 'echo "volume: $QUORUM_VOLUME"'`
+    const site = { SITE_URL: 'https://meet.example.org' }
+    // Through a folder of the clone, because the temporary folder may itself be a tmpfs.
+    const onDisk = `FOLDER=$(mktemp -d -p .data); trap 'umount $FOLDER; rm -r $FOLDER' EXIT; mount --bind $FOLDER $FOLDER`
+    expect(withOwnMounts(`mkdir -p .data; ${onDisk}; ${run}`, site).stdout).toBe('volume: true\n')
+    expect(withOwnMounts(`${smallDisk}; ${run}`, site).stdout).toBe('volume: \n')
+  },
+)
 
 it('publishes its port to the host alone', () => {
   expect(parse(readFileSync('compose.yaml', 'utf8')).services.site.ports).toEqual(['127.0.0.1:3000:3000'])

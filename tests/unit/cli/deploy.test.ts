@@ -3,13 +3,12 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { largestBody } from '#lib/http/handler/body-limit'
-import { needs } from '#tests/support/needs'
+import { hasProgram, needs } from '#tests/support/needs'
 
 const folder = resolve('lib/cli/deploy')
 const units = globSync('*.{service,timer}', { cwd: folder }).map((name) => resolve(folder, name))
-const has = (program: string, flag: string) => spawnSync(program, [flag]).status === 0
 
-it('Caddy accepts the example configuration', needs('Caddy', has('caddy', 'version')), () => {
+it('Caddy accepts the example configuration', needs('Caddy', hasProgram('caddy', 'version')), () => {
   const file = resolve(folder, 'Caddyfile')
   const checked = spawnSync('caddy', ['validate', '--adapter', 'caddyfile', '--config', file], { encoding: 'utf8' })
   expect(checked.status, checked.stderr).toBe(0)
@@ -17,7 +16,7 @@ it('Caddy accepts the example configuration', needs('Caddy', has('caddy', 'versi
 
 it(
   'systemd accepts the example units without warnings',
-  needs('systemd-analyze', has('systemd-analyze', '--version')),
+  needs('systemd-analyze', hasProgram('systemd-analyze')),
   () => {
     const checked = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
     // It only warns about unknown settings and ignores them.

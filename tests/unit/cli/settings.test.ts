@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { processSignature } from '#lib/db/embedded/processes'
-import { needs } from '#tests/support/needs'
+import { needsProc } from '#tests/support/needs'
 import { resolveSettings } from '../../../lib/cli/bootstrap/settings.mjs'
 
 let home: string
@@ -70,7 +70,7 @@ it('passes over units of other programs that it can’t read', () => {
   expect(ask('restore').env).toEqual({ ...settings, QUORUM_DATA: '/var/lib/quorum' })
 })
 
-it('finds the settings of the running site', needs('Linux', process.platform === 'linux'), async () => {
+it('finds the settings of the running site', needsProc, async () => {
   const env = { ...settings, QUORUM_DATA: '/var/lib/quorum', PORT: '3000', OTHER: 'x', NODE_ENV: 'test' as const }
   const site = spawn(process.execPath, ['-e', 'console.log(1); setInterval(() => {}, 1000)'], { env })
   onTestFinished(() => void site.kill())

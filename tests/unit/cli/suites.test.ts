@@ -105,3 +105,46 @@ it('continues after a suite that crashes, and counts it as failed', async () => 
   await tally.run('fine', async () => ({ passed: 2, failed: 0, skipped: 1 }))
   expect(tally.sum()).toEqual({ passed: 2, failed: 1, skipped: 1 })
 })
+
+it('prints each worker’s files of a failed suite as a command, and none of a suite that passed', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
+  const orders = [['c.test.ts', 'tests/unit/a.test.ts'], ['b.test.ts']]
+  const tally = newTally()
+  await tally.run('unit', async () => ({ ...countVitest(JSON.stringify(vitestReport)), orders }))
+  await tally.run('integration', async () => ({
+    passed: 2,
+    failed: 0,
+    skipped: 0,
+    orders: [['d.test.ts', 'e.test.ts']],
+  }))
+  log.mockClear()
+
+  printSummary(tally)
+
+  expect(log.mock.calls[0]?.[0].split('\n')).toEqual([
+    '',
+    'Each worker’s files in order (unit):',
+    '  worker 1, which had a failure:',
+    '      npm test -- --in-order c.test.ts tests/unit/a.test.ts',
+    '  worker 2:',
+    '      npm test -- --in-order b.test.ts',
+  ])
+  expect(log.mock.calls.join()).not.toContain('d.test.ts')
+})
+
+it('reads each worker’s files from a Playwright report', () => {
+  const spec = (file: string, parallelIndex: number, second: number) => ({
+    file,
+    tests: [{ results: [{ parallelIndex, startTime: `2027-01-01T00:00:0${second}Z` }] }],
+  })
+  const specs = [spec('a.spec.ts', 0, 5), spec('b.spec.ts', 1, 2), spec('c.spec.ts', 0, 1), spec('c.spec.ts', 0, 3)]
+  const report = JSON.stringify({
+    stats: {},
+    suites: [{ suites: [{ specs: [...specs, spec('skipped.spec.ts', -1, 0)] }] }],
+  })
+
+  expect(countPlaywright(report).orders).toEqual([
+    ['tests/e2e/c.spec.ts', 'tests/e2e/a.spec.ts'],
+    ['tests/e2e/b.spec.ts'],
+  ])
+})

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -19,6 +19,8 @@ it.each([
   })
   const file = join(folder, 'install.lock')
   writeFileSync(file, String(holder))
+  // Under `--date`, the file system still has the real time, so the lock would look old.
+  utimesSync(file, new Date(), new Date())
   const work = vi.fn(async () => {})
   const done = withInstallLock(file, work)
   expect(work).not.toHaveBeenCalled()

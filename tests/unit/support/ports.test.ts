@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import { expect, it } from 'vitest'
 import { untilAnswers } from '#tests/support/answers'
-import { needs } from '#tests/support/needs'
+import { needsProc } from '#tests/support/needs'
 import { freePort } from '#tests/support/ports'
 
 it('reserves a port for a server, even while it restarts', async () => {
@@ -21,15 +21,11 @@ it('reserves a port for a server, even while it restarts', async () => {
   }
 })
 
-it(
-  'keeps the port in use, so that the system does not assign it again',
-  needs('Linux', process.platform === 'linux'),
-  async () => {
-    const port = await freePort()
-    const address = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`
-    expect(readFileSync('/proc/net/tcp', 'utf8')).toContain(address)
-  },
-)
+it('keeps the port in use, so that the system does not assign it again', needsProc, async () => {
+  const port = await freePort()
+  const address = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`
+  expect(readFileSync('/proc/net/tcp', 'utf8')).toContain(address)
+})
 
 it('fails at once if a site exits, instead of waiting for it', async () => {
   const child = spawn(process.execPath, ['-e', 'process.exit(7)'])
