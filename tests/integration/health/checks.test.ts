@@ -98,7 +98,10 @@ describe('the daily backup', () => {
 
   it('yields to a timer that runs the command, and takes over when that stops', async () => {
     const olga = await aMember('Olga', 'organizer')
-    const settings = { NODE_ENV: 'test', QUORUM_DATA: folder, DATABASE_URL: databaseUrl } as const
+    // Under `--date`, the command needs our clock.
+    const clock = Object.entries(process.env).filter(([name]) => /^(?:LD_PRELOAD|FAKETIME)/.test(name))
+    const own = { NODE_ENV: 'test', QUORUM_DATA: folder, DATABASE_URL: databaseUrl } as const
+    const settings = { ...Object.fromEntries(clock), ...own }
     expect(spawnSync(process.execPath, ['lib/cli/backup.ts'], { env: settings }).status).toBe(0)
     expect((await getBackupStatus(olga)).madeAt?.getTime()).toBeGreaterThan(start)
     expect(await getBackupStatus(visitor)).toEqual({ daily: true, hasCopyTarget: false, madeAt: null })
