@@ -10,7 +10,7 @@ import { singleton } from '#lib/singleton'
 // Vitest's `detectAsyncLeaks` won't do: it fails no file, and takes a stack trace for every promise.
 
 /** Something that a test file has started. */
-type Work = { name: string; isRunning(): boolean; stop(): void }
+type Work = { name: string; isRunning(): boolean; hasEnded?(): boolean; stop(): void }
 type Started = Work & { origin: { stack?: string } }
 
 /** Node has no public way to ask for these. */
@@ -27,7 +27,7 @@ const keepers = singleton('test-keepers', () => new Map<string, () => void>()).v
 
 /** Registers the check, once for each test file. */
 export function failOnLeftRunning(): void {
-  started.length = 0
+  started.clear()
 
   aroundAll(async (runFile) => {
     await runFile()
@@ -50,17 +50,23 @@ async function waitForEnd(): Promise<Started[]> {
   for (let pauses = 0; ; pauses++) {
     for (const unref of keepers.values()) unref()
 
-    const running = started.filter((work) => work.isRunning() && !isVitests(work))
+    const running = [...started].filter((work) => work.isRunning() && !isVitests(work))
     if (running.length === 0 || pauses === patience.pauses) return running
 
     await new Promise((resolve) => realTimers.setTimeout(resolve, patience.pauseMs))
   }
 }
 
-/** Returns a list that grows by everything that this process starts from now on. */
-function watchProcess(): Started[] {
-  const list: Started[] = []
-  const add = (work: Work) => list.push({ ...work, origin: captureOrigin() })
+/** Returns a set that grows by everything that this process starts from now on. */
+function watchProcess(): Set<Started> {
+  const all = new Set<Started>()
+  let added = 0
+
+  const add = (work: Work) => {
+    // Each query starts a timer, so a long file would otherwise hold very many.
+    if (++added % 1_000 === 0) for (const old of all) if (old.hasEnded?.()) all.delete(old)
+    all.add({ ...work, origin: captureOrigin() })
+  }
   const on = <Message>(channel: string, workOf: (message: Message) => Work) =>
     subscribe(channel, (message) => add(workOf(message as Message)))
 
@@ -74,7 +80,7 @@ function watchProcess(): Started[] {
   on('net.server.socket', socketWork)
   on('udp.socket', udpWork)
   on('child_process', programWork)
-  return list
+  return all
 }
 
 /** An unref'd timer that fires once is a limit or an expiry, which no one is meant to wait for. */
@@ -83,6 +89,7 @@ function timerWork(timer: Timer): Work {
   return {
     name: `${repeats ? 'an interval' : 'a timer'} of ${timer._idleTimeout} ms`,
     isRunning: () => !timer._destroyed && (repeats || timer.hasRef()),
+    hasEnded: () => timer._destroyed,
     stop: () => realTimers.clearTimeout(timer),
   }
 }
