@@ -11,23 +11,28 @@ type Props = Omit<ComponentProps<typeof NextLink>, 'href' | 'prefetch' | 'onNavi
  * Every link that changes the page without a full load. It may fetch its page on hover, focus and touch. Next's own
  * prefetching is off: it would make the server render a page for each link that scrolls into view.
  */
-export function Link({ href, onMouseEnter, onFocus, onTouchStart, ...rest }: Props): ReactNode {
-  function withPrefetch<Event>(handler: ((event: Event) => void) | undefined): (event: Event) => void {
-    return (event) => {
-      handler?.(event)
-      prefetcher.prefetch(href)
-    }
-  }
+export function Link(props: Props): ReactNode {
+  const prefetch = () => prefetcher.prefetch(props.href)
+  const leave = () => prefetcher.leave(props.href)
 
   return (
     <NextLink
-      {...rest}
-      href={href}
+      {...props}
       prefetch={false}
-      onMouseEnter={withPrefetch(onMouseEnter)}
-      onFocus={withPrefetch(onFocus)}
-      onTouchStart={withPrefetch(onTouchStart)}
+      onMouseEnter={both(props.onMouseEnter, prefetch)}
+      onMouseLeave={both(props.onMouseLeave, leave)}
+      onFocus={both(props.onFocus, prefetch)}
+      onBlur={both(props.onBlur, leave)}
+      onTouchStart={both(props.onTouchStart, prefetch)}
       onNavigate={() => prefetcher.cancel()}
     />
   )
+}
+
+/** A menu gives its links handlers of its own. */
+function both<Event>(given: ((event: Event) => void) | undefined, ours: () => void): (event: Event) => void {
+  return (event) => {
+    given?.(event)
+    ours()
+  }
 }

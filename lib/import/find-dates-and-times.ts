@@ -206,6 +206,8 @@ const otherNumbers = [
   new RegExp(yearFirstDate, 'gi'),
   new RegExp(yearLastDate, 'g'),
   new RegExp(String.raw`(?:${dayInWords})(?!${restOfTime})(?:,? (?:de )?(?:19|20)\d\d(?!\d))?`, 'giu'),
+  // The day in "Thursday 23 - 7pm".
+  /(?<![\d:.])(?:1[3-9]|[23]\d)(?= ?[-–] ?\d\d?(?::\d\d)? ?[ap]\.?m\b)/gi,
   /(?<![\d:])\d\d?\/\d\d?(?![\d:]| ?[ap]\.?m\b)|#\d+/gi,
   /(?<!(?:\d|[ap]\.?m\.?|Uhr)[ ,(]{0,3})(?:UTC|GMT) ?[+-]\d\d?:\d\d/gi,
 ]

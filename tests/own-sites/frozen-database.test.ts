@@ -9,7 +9,7 @@ import { newClient } from '#lib/db/connection'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { chromiumArgs, findChromium } from '#tests/support/chromium'
 import { type DatabaseRelay, startDatabaseRelay } from '#tests/support/database-relay'
-import { needs } from '#tests/support/needs'
+import { hasProgram, needs } from '#tests/support/needs'
 import { OwnSite } from '#tests/support/own-site'
 import { signInByApi } from '#tests/support/site'
 
@@ -17,7 +17,7 @@ import { signInByApi } from '#tests/support/site'
 
 const limitMs = 10_000
 const outageText = 'We can’t reach our database.'
-const needsSignals = needs('SIGSTOP and pgrep', process.platform !== 'win32')
+const needsSignals = needs('SIGSTOP and pgrep', process.platform !== 'win32' && hasProgram('which', 'pgrep'))
 
 let folder: string
 let database: EmbeddedDatabase

@@ -16,8 +16,12 @@ declare module 'vitest' {
 
 /** Starts one PostgreSQL for the run, without fsync, with a migrated template for the workers to copy. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const options = { durable: false, maxConnections: workersHere().databaseConnections }
-  const server = await startEmbeddedPostgres(resolve('.data/test'), options)
+  const maxConnections = workersHere().databaseConnections
+  // A run joins the server that is running in its folder, so each limit has a folder.
+  const server = await startEmbeddedPostgres(resolve(`.data/test-${maxConnections}`), {
+    durable: false,
+    maxConnections,
+  })
   const prefix = `quorum_test_${process.pid}_`
   project.provide('database', { serverUrl: server.url, template: await makeTemplate(server), prefix })
   return async () => {

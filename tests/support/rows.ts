@@ -42,7 +42,12 @@ export const emptyTables = `DO $$ DECLARE name text; names text[] := ARRAY(
   SET LOCAL lock_timeout = '300ms';
   LOOP BEGIN
     EXECUTE 'LOCK TABLE ' || array_to_string(names, ', '); EXIT;
-  EXCEPTION WHEN deadlock_detected OR lock_not_available THEN NULL;
+  EXCEPTION WHEN deadlock_detected OR lock_not_available THEN
+    IF clock_timestamp() > statement_timestamp() + interval '45 seconds' THEN
+      RAISE 'The tables stay locked by: %', (
+        SELECT string_agg(concat_ws(', ', application_name, state, wait_event, left(query, 300)), '; ')
+        FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid() AND state <> 'idle');
+    END IF;
   END; END LOOP;
   FOREACH name IN ARRAY names LOOP EXECUTE 'DELETE FROM ' || name; END LOOP;
 END $$`

@@ -15,7 +15,8 @@ export class Prefetcher {
   readonly #pages: PageStore
   #pausedUntil = 0
   #lastLink = { href: '', at: -Infinity }
-  #cancel: () => void = () => undefined
+  #timer: ReturnType<typeof setTimeout> | undefined
+  #cancelFetch: () => void = () => undefined
 
   constructor(pages: PageStore) {
     this.#pages = pages
@@ -27,15 +28,19 @@ export class Prefetcher {
     this.#lastLink = { href, at: Date.now() }
     this.cancel()
 
-    if (isPassing) {
-      const timer = setTimeout(() => this.#fetchIfAllowed(href), passingMs)
-      this.#cancel = () => clearTimeout(timer)
-    } else this.#fetchIfAllowed(href)
+    if (isPassing) this.#timer = setTimeout(() => this.#fetchIfAllowed(href), passingMs)
+    else this.#fetchIfAllowed(href)
+  }
+
+  /** The pointer or the focus has left this link. */
+  leave(href: string): void {
+    if (href === this.#lastLink.href) clearTimeout(this.#timer)
   }
 
   /** Sends nothing more for the last link. A click asks for its page itself, so the server would render it twice. */
   cancel(): void {
-    this.#cancel()
+    clearTimeout(this.#timer)
+    this.#cancelFetch()
   }
 
   /** Discards all pages after a change. */
@@ -52,6 +57,6 @@ export class Prefetcher {
 
     const here = new URL(location.href)
     const target = new URL(href, here)
-    if (mayPrefetch(here, target)) this.#cancel = this.#pages.fetch(target)
+    if (mayPrefetch(here, target)) this.#cancelFetch = this.#pages.fetch(target)
   }
 }

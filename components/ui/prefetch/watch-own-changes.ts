@@ -5,14 +5,14 @@
  */
 export function watchOwnChanges(onChange: () => void): () => void {
   let isWatching = true
-  const otherTabs = new BroadcastChannel('own-changes')
-  otherTabs.onmessage = onChange
+  const otherTabs = openChannel()
+  otherTabs?.addEventListener('message', onChange)
 
   function report(): void {
     if (!isWatching) return
 
     onChange()
-    otherTabs.postMessage(null)
+    otherTabs?.postMessage(null)
   }
 
   // For forms that the browser sends itself.
@@ -34,6 +34,15 @@ export function watchOwnChanges(onChange: () => void): () => void {
     isWatching = false
     window.fetch = plainFetch
     window.removeEventListener('submit', reportPostedForm, true)
-    otherTabs.close()
+    otherTabs?.close()
+  }
+}
+
+/** Null in a browser that refuses it, as Firefox may where site data is blocked. */
+function openChannel(): BroadcastChannel | null {
+  try {
+    return new BroadcastChannel('own-changes')
+  } catch {
+    return null
   }
 }

@@ -89,7 +89,10 @@ function assertNoOrphanedServer(launchConfig: LaunchConfig): void {
     )
 }
 
-/** Finds this folder's running database. Stops it instead if it doesn't respond, or if its programs were replaced. */
+/**
+ * Finds this folder's running database. Stops it instead if it doesn't respond, or if its programs were replaced. Without
+ * /proc, one that doesn't respond can't be told from another program, so this throws.
+ */
 async function findReusablePostmaster(launchConfig: LaunchConfig, password: string): Promise<Postmaster | undefined> {
   const found = await findPostmaster(launchConfig, password)
   if (!found) return undefined

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { checkLiveness } from '#lib/db/liveness-check'
+import type { Liveness } from '#lib/db/liveness-check'
 import { StuckConnections } from '#lib/db/stuck-connections'
 import type { RequestContext } from '#lib/http/request-context'
 import { log } from '#lib/log'
@@ -15,14 +15,14 @@ const pauseMs = 1_000
  * and jobs share the pool with pages. Instead, while a page is slow, this checks whether the database answers at all.
  */
 export class OutageWatch {
-  readonly #databaseUrl: string
+  readonly #checkLiveness: () => Promise<Liveness>
   readonly #slowPages = new Set<RequestContext>()
   readonly #stuckConnections = new StuckConnections()
   #isChecking = false
   #isFrozen = false
 
-  constructor(databaseUrl: string) {
-    this.#databaseUrl = databaseUrl
+  constructor(checkLiveness: () => Promise<Liveness>) {
+    this.#checkLiveness = checkLiveness
   }
 
   /** Answers with the outage page if the database freezes before the page is sent, and at once if it is frozen now. */
@@ -58,7 +58,7 @@ export class OutageWatch {
   }
 
   async #check(): Promise<void> {
-    const { answers, idleBackends } = await checkLiveness(this.#databaseUrl)
+    const { answers, idleBackends } = await this.#checkLiveness()
     if (!answers && !this.#isFrozen) log().error('the database does not answer; pages show the outage until it does')
 
     this.#isFrozen = !answers

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { checkLiveness } from '#lib/db/liveness-check'
 import { env } from '#lib/env'
 import { clientAddress, isThisMachine, isTrustedProxy, trustedProxies } from '#lib/http/client-address'
 import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
@@ -37,14 +38,16 @@ export function makeRequestHandler(
   handler: Handler,
   cache?: PageCache,
 ): (request: IncomingMessage, response: ServerResponse) => void {
-  const { mode, siteUrl, host, trustProxy, databaseUrl } = env()
+  const { mode, siteUrl, host, trustProxy } = env()
   const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
   const trusted = trustedProxies(trustProxy)
-  const watch = makeUntrustedProxyWarner({ mode, trustProxy }, (address) => isTrustedProxy(trusted, address))
+  const warnOfUntrustedProxy = makeUntrustedProxyWarner({ mode, trustProxy }, (address) =>
+    isTrustedProxy(trusted, address),
+  )
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
   const renderQueue = new RenderQueue()
-  const outageWatch = new OutageWatch(databaseUrl)
+  const outageWatch = new OutageWatch(() => checkLiveness(env()))
 
   /** Only pages wait in the render queue, unless the cache has them. */
   function renderPage(request: IncomingMessage, context: RequestContext, begin: () => Promise<void>): void {
@@ -65,7 +68,7 @@ export function makeRequestHandler(
 
     closeIfBodyUnread(request, response)
     setCommonHeaders(response, path, headers)
-    watch(request)
+    warnOfUntrustedProxy(request)
 
     const internalAddress = internalClientAddress(request)
     const isInternal = internalAddress !== null

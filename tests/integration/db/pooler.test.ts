@@ -1,7 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { checkWritable } from '#lib/db/check-writable'
 import { db, disconnect } from '#lib/db/client'
+import { newClient } from '#lib/db/connection'
+import { checkLiveness } from '#lib/db/liveness-check'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { prepared } from '#lib/db/prepared-statements'
@@ -36,6 +38,15 @@ describe('behind a pooler', needs('PgBouncer', program), () => {
     await Promise.all([disconnect(), closeRateLimiters()])
     await pooler.stop()
     setEnv(given)
+  })
+
+  it('does not take a busy pooler for a frozen database', async () => {
+    // PgBouncer lends 20 connections by default, and keeps further queries waiting.
+    const borrowers = Array.from({ length: 20 }, () => newClient(pooler.url, 'quorum-test'))
+    onTestFinished(async () => void (await Promise.all(borrowers.map((client) => client.end()))))
+    await Promise.all(borrowers.map((client) => client.connect().then(() => client.query('BEGIN'))))
+
+    expect(await checkLiveness(env())).toMatchObject({ answers: true })
   })
 
   it('handles and counts many requests at once', async () => {

@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
 import { checkLiveness } from '#lib/db/liveness-check'
 import { isOutage } from '#lib/db/outage'
@@ -17,7 +17,7 @@ async function open(url = env().directUrl): Promise<pg.Client> {
   return client
 }
 
-const idleBackends = async () => (await checkLiveness(env().directUrl)).idleBackends
+const idleBackends = async () => (await checkLiveness(env())).idleBackends
 
 it('closes a connection whose query was lost, but neither an idle one nor one that waits for a lock', async () => {
   const relay = await startDatabaseRelay(env().directUrl)
@@ -26,16 +26,25 @@ it('closes a connection whose query was lost, but neither an idle one nor one th
 
   await holder.query('SELECT pg_advisory_lock(1)')
   const locked = waiter.query('SELECT pg_advisory_lock(1)')
-  await expect.poll(idleBackends).not.toContain(waiter.processID)
+
+  let idle: number[] = []
+  await vi.waitFor(
+    async () => {
+      idle = await idleBackends()
+      expect(idle).toEqual(expect.arrayContaining([holder.processID, stuck.processID]))
+      expect(idle).not.toContain(waiter.processID)
+    },
+    { timeout: 30_000 },
+  )
   relay.swallow()
   const lost = stuck.query('SELECT 1').catch(isOutage)
 
   const connections = new StuckConnections()
-  connections.closeConfirmed(await idleBackends(), 0)
-  connections.closeConfirmed(await idleBackends(), 4_999)
+  connections.closeConfirmed(idle, 0)
+  connections.closeConfirmed(idle, 4_999)
   expect(stuck.connection.stream.destroyed).toBe(false)
 
-  connections.closeConfirmed(await idleBackends(), 5_000)
+  connections.closeConfirmed(idle, 5_000)
   expect(await lost).toBe(true)
 
   await holder.query('SELECT pg_advisory_unlock(1)')
@@ -56,5 +65,8 @@ it('leaves a connection open that is seen with another query each time', async (
 it('counts a refusal as an answer of the database', async () => {
   const url = Object.assign(new URL(env().directUrl), { pathname: '/no-such-database' })
 
-  expect(await checkLiveness(url.href)).toEqual({ answers: true, idleBackends: [] })
+  expect(await checkLiveness({ databaseUrl: url.href, directUrl: url.href })).toEqual({
+    answers: true,
+    idleBackends: [],
+  })
 })

@@ -85,6 +85,15 @@ describe('the prefetcher', () => {
     expect(fetched).toEqual(['/notes/a', '/notes/d'])
   })
 
+  it('does not fetch a link that the pointer has crossed and left', () => {
+    prefetcher.prefetch(paths.notes('a'))
+    prefetcher.prefetch(paths.notes('b'))
+    prefetcher.leave(paths.notes('b'))
+
+    vi.advanceTimersByTime(150)
+    expect(fetched).toEqual(['/notes/a'])
+  })
+
   it('fetches nothing under Save-Data', () => {
     vi.stubGlobal('navigator', { connection: { saveData: true } })
     prefetcher.prefetch(paths.home())
@@ -119,6 +128,17 @@ describe('watching for changes', () => {
   afterEach(() => {
     stop()
     vi.unstubAllGlobals()
+  })
+
+  it('works in a browser that refuses a channel to other tabs', async () => {
+    stop()
+    vi.stubGlobal('BroadcastChannel', function refuse() {
+      throw new DOMException('Blocked', 'SecurityError')
+    })
+    stop = watchOwnChanges(onChange)
+
+    await window.fetch('/api/theme', { method: 'POST' })
+    expect(onChange).toHaveBeenCalled()
   })
 
   it('ignores requests that only read', async () => {

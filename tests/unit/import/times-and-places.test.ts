@@ -16,6 +16,8 @@ async function meetingWith(fields: string) {
 it.each([
   ['Thursday 23. May 2013, 19:00', '19:00'],
   ['Thursday 23, 19:00', '19:00'],
+  ['Thursday 23 - 7pm', '19:00'],
+  ['Thursday 6:30-7:15 PM', '18:30 to 19:15'],
   ['Thursday, March 6 - 7:00 PM', '19:00'],
   ['May 23 - 19:00 - 21:00', '19:00 to 21:00'],
   ['23. Mai 2013 - 19 Uhr', '19:00'],
