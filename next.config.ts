@@ -28,8 +28,6 @@ const config: NextConfig = {
     '@prometheus-io/client',
   ],
   experimental: {
-    // How long a page is kept that a link has prefetched (components/ui/prefetch/rules.ts).
-    staleTimes: { static: 30 },
     // Each build has a folder of its own (lib/cli/serve/build.ts), so no later one would find the cache.
     turbopackFileSystemCacheForBuild: false,
     // Nothing reads the source maps of a build, and they would be half of its size.

@@ -9,7 +9,7 @@ import { Translations } from '#components/layout/translations.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
-import { DiscardPrefetchedPages } from '#components/ui/prefetch/prefetching.tsx'
+import { Prefetching } from '#components/ui/prefetch/prefetching.tsx'
 import { env } from '#lib/env'
 import { currentTheme, renewCurrentSessionCookie } from '#lib/http/current-request'
 import { requireRequestContext } from '#lib/http/request-context'
@@ -88,7 +88,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />
-        <DiscardPrefetchedPages />
+        <Prefetching />
         <Translations language={siteLanguage()} version={loadCatalog(siteLanguage())?.version}>
           <SkipLink />
           <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>

@@ -12,19 +12,19 @@ type Props = Omit<ComponentProps<typeof NextLink>, 'href' | 'prefetch' | 'onNavi
  * prefetching is off: it would make the server render a page for each link that scrolls into view.
  */
 export function Link(props: Props): ReactNode {
-  const prefetch = () => prefetcher.prefetch(props.href)
+  const enter = () => prefetcher.enter(props.href)
   const leave = () => prefetcher.leave(props.href)
 
   return (
     <NextLink
       {...props}
       prefetch={false}
-      onMouseEnter={both(props.onMouseEnter, prefetch)}
+      onMouseEnter={both(props.onMouseEnter, enter)}
       onMouseLeave={both(props.onMouseLeave, leave)}
-      onFocus={both(props.onFocus, prefetch)}
+      onFocus={both(props.onFocus, enter)}
       onBlur={both(props.onBlur, leave)}
-      onTouchStart={both(props.onTouchStart, prefetch)}
-      onNavigate={() => prefetcher.cancel()}
+      onTouchStart={both(props.onTouchStart, enter)}
+      onNavigate={leave}
     />
   )
 }

@@ -7,9 +7,8 @@ import { freshAddress } from '#tests/support/site'
 
 const pathOf = (request: Request) => new URL(request.url()).pathname
 
-/** Whether the router asks for the content of this page. Before a prefetch, it may also ask for the page's structure. */
-const asksFor = (path: string) => (request: Request) =>
-  pathOf(request) === path && 'rsc' in request.headers() && !('next-router-prefetch' in request.headers())
+/** Whether a script asks for the content of this page. */
+const asksFor = (path: string) => (request: Request) => pathOf(request) === path && 'rsc' in request.headers()
 
 function recordRequests(page: Page): Request[] {
   const requests: Request[] = []
@@ -89,63 +88,38 @@ test('a form in another tab discards it', async ({ page, context }) => {
   expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
 })
 
-test('a quick click has its page rendered once', async ({ page }) => {
+test('a click before the prefetch has arrived asks for nothing more', async ({ page }) => {
   await page.goto(paths.about())
   const requests = recordRequests(page)
-
-  // The answer about the page's structure comes after the click, and before the click's own answer.
   const clicked = Promise.withResolvers<void>()
-  await page.route('**/notes?_rsc=*', async (route) => {
-    if (asksFor(paths.allNotes())(route.request())) {
-      clicked.resolve()
-      await page.waitForFunction(() => performance.getEntries().some(({ name }) => name.includes('/notes?_rsc=')))
-    } else await clicked.promise
-    await route.continue()
-  })
+  await page.route('**/notes?_rsc*', (route) => clicked.promise.then(() => route.continue()))
 
   await menuLink(page, 'Notes').click()
+  clicked.resolve()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
   expect(requests.filter(asksFor(paths.allNotes()))).toHaveLength(1)
 })
 
-test('a change discards a page that is still on its way', async ({ page }) => {
-  const rendered = Promise.withResolvers<void>()
-  const changed = Promise.withResolvers<void>()
-  await page.route('**/notes?_rsc=*', async (route) => {
-    const response = await route.fetch()
-    if (asksFor(paths.allNotes())(route.request())) {
-      rendered.resolve()
-      await changed.promise
-    }
-    await route.fulfill({ response })
-  })
+test('a click shows its page if the prefetch fails afterward', async ({ page }) => {
   await page.goto(paths.about())
-
-  const fetched = prefetch(menuLink(page, 'Notes'))
-  await rendered.promise
-  await sendChange(page)
-  changed.resolve()
-  await fetched
-  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
-})
-
-test('a page that was shown before a change is not shown again', async ({ page }) => {
-  await page.goto(paths.allNotes())
-  await menuLink(page, 'About').click()
-  await expect(page).toHaveURL(paths.about())
-
-  await sendChange(page)
-  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
-})
-
-test('a link works after its prefetch has failed', async ({ page, context }) => {
-  await page.goto(paths.about())
-  await context.setOffline(true)
-  await Promise.all([page.waitForEvent('requestfailed'), menuLink(page, 'Notes').hover()])
-  await context.setOffline(false)
+  const clicked = Promise.withResolvers<void>()
+  await page.route('**/notes?_rsc', (route) => clicked.promise.then(() => route.abort()))
 
   await menuLink(page, 'Notes').click()
+  clicked.resolve()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+})
+
+test('each visit gets a page of its own, without a full load', async ({ page }) => {
+  await page.goto(paths.about())
+  const requests = recordRequests(page)
+
+  for (const name of ['Notes', 'Library', 'Notes', 'Library']) {
+    await prefetch(menuLink(page, name))
+    expect(await countRequestsOfClick(menuLink(page, name))).toBe(0)
+    await expect(page).toHaveTitle(new RegExp(`^${name}`))
+  }
+  expect(requests.filter((request) => request.isNavigationRequest())).toEqual([])
 })
 
 const boardLink = (page: Page) => page.getByRole('link', { name: 'Propose a topic' }).first()

@@ -2,14 +2,13 @@
 
 import { type ReactNode, useEffect } from 'react'
 import { Prefetcher } from './prefetcher.ts'
-import { routerCache } from './router-cache.ts'
-import { watchOwnChanges } from './watch-own-changes.ts'
 
-export const prefetcher = new Prefetcher(routerCache)
+export const prefetcher = new Prefetcher()
 
-/** Discards prefetched pages after each change that this browser sends. The root layout has it once. */
-export function DiscardPrefetchedPages(): ReactNode {
-  useEffect(() => watchOwnChanges(() => prefetcher.discard()), [])
+/** Lets links fetch their pages ahead. The root layout has it once. */
+export function Prefetching(): ReactNode {
+  // In development, each hover would have a page compiled.
+  useEffect(() => (process.env.NODE_ENV === 'development' ? undefined : prefetcher.start()), [])
 
   return null
 }

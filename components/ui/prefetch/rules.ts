@@ -1,6 +1,3 @@
-/** How old a prefetched page may be when it is shown. next.config.ts has the same number, Next's minimum. */
-export const prefetchMaxAgeSeconds = 30
-
 /** Home, events, notes and the library. Opening any of them changes nothing. */
 const prefetchedPaths = [
   /^\/$/,

@@ -49,67 +49,99 @@ describe('which links fetch their page', () => {
 })
 
 describe('the prefetcher', () => {
-  let fetched: string[]
-  let canceled: string[]
-  let prefetcher: Prefetcher
+  const prefetcher = new Prefetcher()
+  const server = vi.fn<typeof fetch>()
+  let stop: () => void
+
+  const aPage = (text: string) => new Response(text, { headers: { 'content-type': 'text/x-component' } })
+  const asked = () => server.mock.calls.map(([address]) => String(address))
+  const click = async (path: string) => (await window.fetch(new URL(`${path}_rsc=abc`, site))).text()
 
   beforeEach(() => {
     vi.useFakeTimers()
     vi.stubGlobal('location', new URL(paths.about(), site))
+    vi.stubGlobal('document', { querySelectorAll: () => [] })
+    vi.stubGlobal('window', Object.assign(new EventTarget(), { fetch: server }))
 
-    fetched = []
-    canceled = []
-    prefetcher = new Prefetcher({
-      fetch: ({ pathname }) => {
-        fetched.push(pathname)
-        return () => canceled.push(pathname)
-      },
-      discardAll: () => fetched.splice(0),
-    })
+    server.mockReset().mockImplementation(async (address) => aPage(address instanceof URL ? 'new' : 'prefetched'))
+    stop = prefetcher.start()
+    prefetcher.enter('#top')
+    vi.advanceTimersByTime(1_000)
   })
 
   afterEach(() => {
+    stop()
     vi.unstubAllGlobals()
     vi.useRealTimers()
   })
 
+  it('fetches a page once, and gives it to one click', async () => {
+    prefetcher.enter('/resources?tag=a%20b#list')
+    prefetcher.enter('/resources?tag=a%20b#list')
+    expect(asked()).toEqual(['/resources?tag=a%20b&_rsc'])
+
+    expect(await click('/resources?')).toBe('new')
+    expect(await click('/resources?tag=a+b&')).toBe('prefetched')
+    expect(await click('/resources?tag=a+b&')).toBe('new')
+  })
+
+  it.each([
+    [29_999, 'prefetched'],
+    [30_000, 'new'],
+  ])('after %i ms, a click gets a %s page', async (ms, page) => {
+    prefetcher.enter(paths.home())
+    await vi.advanceTimersByTimeAsync(ms)
+    expect(await click('/?')).toBe(page)
+  })
+
+  it('discards a page that was fetched before a change, or while that was on its way', async () => {
+    prefetcher.enter(paths.home())
+    const change = window.fetch('/api/theme', { method: 'POST' })
+    vi.advanceTimersByTime(200)
+    prefetcher.enter(paths.events())
+    await change
+
+    expect([await click('/?'), await click('/events?')]).toEqual(['new', 'new'])
+  })
+
+  it.each<[string, typeof fetch]>([
+    ['fails', () => Promise.reject(new TypeError('offline'))],
+    ['gets an error', async () => new Response('', { status: 503, headers: { 'content-type': 'text/x-component' } })],
+    ['gets a Wi-Fi’s sign-in page', async () => new Response('Sign in', { headers: { 'content-type': 'text/html' } })],
+    ['hangs', (_, init) => new Promise((_answer, reject) => init?.signal?.addEventListener('abort', reject))],
+  ])('lets a click ask the server if the prefetch %s', async (_, answer) => {
+    server.mockImplementationOnce(answer)
+    prefetcher.enter(paths.home())
+
+    const page = click('/?')
+    await vi.advanceTimersByTimeAsync(8_000)
+    expect(await page).toBe('new')
+  })
+
   it('fetches only the first and the last page of a list that the pointer crosses', () => {
     for (const slug of ['a', 'b', 'c', 'd']) {
-      prefetcher.prefetch(paths.notes(slug))
+      prefetcher.enter(paths.notes(slug))
       vi.advanceTimersByTime(40)
     }
-    expect(fetched).toEqual(['/notes/a'])
-    expect(canceled).toEqual(['/notes/a'])
+    expect(asked()).toEqual(['/notes/a?_rsc'])
 
     vi.advanceTimersByTime(150)
-    expect(fetched).toEqual(['/notes/a', '/notes/d'])
+    expect(asked()).toEqual(['/notes/a?_rsc', '/notes/d?_rsc'])
   })
 
   it('does not fetch a link that the pointer has crossed and left', () => {
-    prefetcher.prefetch(paths.notes('a'))
-    prefetcher.prefetch(paths.notes('b'))
+    prefetcher.enter(paths.notes('a'))
+    prefetcher.enter(paths.notes('b'))
     prefetcher.leave(paths.notes('b'))
 
     vi.advanceTimersByTime(150)
-    expect(fetched).toEqual(['/notes/a'])
+    expect(asked()).toEqual(['/notes/a?_rsc'])
   })
 
   it('fetches nothing under Save-Data', () => {
     vi.stubGlobal('navigator', { connection: { saveData: true } })
-    prefetcher.prefetch(paths.home())
-    expect(fetched).toEqual([])
-  })
-
-  it('pauses for 30 seconds after a change', () => {
-    prefetcher.prefetch(paths.home())
-    prefetcher.discard()
-    vi.advanceTimersByTime(29_000)
-    prefetcher.prefetch(paths.home())
-    expect(fetched).toEqual([])
-
-    vi.advanceTimersByTime(1_000)
-    prefetcher.prefetch(paths.home())
-    expect(fetched).toEqual(['/'])
+    prefetcher.enter(paths.home())
+    expect(asked()).toEqual([])
   })
 })
 
