@@ -214,11 +214,10 @@ const otherNumbers = [
 
 /** A time or time range as people write it, such as "6-7pm" or "19 Uhr". */
 function findWrittenTimes(line: string, date: string): FoundTimes | null {
-  if (!marksTime.test(line)) return null
+  const usual = withUsualSigns(line.slice(0, 200))
+  if (!marksTime.test(usual)) return null
 
-  // An ISO interval has a slash between its start and its end.
-  const ranged = line.slice(0, 200).replace(/(?<=:\d\d)\/(?=\d{4}-)/, ' - ')
-  const text = otherNumbers.reduce((rest, numbers) => rest.replace(numbers, ' '), ranged).replace(/(?<=\s)T(?=\d)/g, '')
+  const text = otherNumbers.reduce((rest, numbers) => rest.replace(numbers, ' '), usual).replace(/(?<=\s)T(?=\d)/g, '')
   const { casual } = /Uhr/i.test(text) ? chrono.de : chrono.en
   const found = casual.parse(text, new Date(`${date}T12:00Z`)).find(isTimeOfDay)
   if (!found) return null
@@ -231,6 +230,16 @@ function findWrittenTimes(line: string, date: string): FoundTimes | null {
     ...(found.end?.isCertain('hour') && { end: clock(found.end) }),
     ...(minutes !== null && { offset: (minutes < 0 ? '-' : '+') + formatMinutes(Math.abs(minutes)) }),
   }
+}
+
+/** Rewrites what the date library can't read: "19.30 Uhr", "19:30h", "19h30", and the slash of an ISO interval. */
+function withUsualSigns(line: string): string {
+  return line
+    .replace(/(?<![\d.])(\d\d?)\.(\d\d)(?= ?Uhr)/gi, '$1:$2')
+    .replace(/(?<![\d.])(\d\d?)\.(00|15|30|45)(?= ?[-–] ?\d\d? ?Uhr)/gi, '$1:$2')
+    .replace(/(?<=\d:\d\d) ?h\b/g, '')
+    .replace(/\b(1\d|2[0-3])h(\d\d)\b/g, '$1:$2')
+    .replace(/(?<=:\d\d)\/(?=\d{4}-)/, ' - ')
 }
 
 /** The date library also finds an hour in "Thursday 23" and "at 5 Main Street", so the words must mark it as a time. */

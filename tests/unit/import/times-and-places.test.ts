@@ -73,3 +73,14 @@ it('keeps the call that a venue links to', async () => {
 
   expect(meeting).toMatchObject({ mode: 'online', place: undefined, joinUrl: 'https://zoom.us/j/123456789' })
 })
+
+it.each([
+  ['19.30 Uhr', '19:30'],
+  ['18.30 - 20.00 Uhr', '18:30 to 20:00'],
+  ['18.30 - 20 Uhr', '18:30 to 20:00'],
+  ['23.05.2024, 19.30 Uhr', '19:30'],
+  ['19:00h', '19:00'],
+  ['19h30 - 21h00', '19:30 to 21:00'],
+])('reads “%s” as a time', (line, times) => {
+  expect(timesIn(line)).toBe(times)
+})
