@@ -13,7 +13,7 @@ const manifestSchema = z.object({
 
 let files: string[] | undefined
 
-/** The URLs of the scripts and stylesheets that a board needs beyond those of every page. None in development. */
+/** The scripts and stylesheets below /_next/ that a board needs beyond those of every page. None in development. */
 export function boardPageFiles(): readonly string[] {
   const build = process.env.QUORUM_BUILD
   if (!build) return []
@@ -30,9 +30,7 @@ function readBoardPageFiles(build: string): string[] {
   ]
 
   const onEveryPage = filesOf('layout')
-  return filesOf(boardPage)
-    .filter((file) => !onEveryPage.includes(file))
-    .map((file) => `/_next/${file}`)
+  return filesOf(boardPage).filter((file) => !onEveryPage.includes(file))
 }
 
 /** The manifest is a script that sets a global variable. */

@@ -52,7 +52,9 @@ export async function measureNavigation(bench: Bench): Promise<Findings> {
   return {
     rows: [
       toEvent('home to event, after hover: click to paint', 'paintMs', 'ms', half),
+      toEvent('the same: round trips in a row', 'roundTrips', '', null),
       toNotes('notes to a meeting, after focus: click to paint', 'paintMs', 'ms', half),
+      toNotes('the same: round trips in a row', 'roundTrips', '', null),
       toBoard('idle event to board, by touch: click to paint', 'paintMs', 'ms', null),
       toBoard('the same: round trips in a row', 'roundTrips', '', { figure: 'ours', atMost: 1 }),
       toBoard('the same: transferred', 'kilobytes', 'KB', null),

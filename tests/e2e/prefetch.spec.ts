@@ -143,6 +143,17 @@ test('an idle event’s page loads the board’s scripts, and never the board', 
   expect(files.filter((path) => !loadedAhead.includes(path))).toEqual([])
 })
 
+test('a prefetch of an event’s page does not load the board’s scripts', async ({ page }) => {
+  await page.goto(paths.events())
+  const link = page.locator('main a[href^="/events/"]:not([href*="/board"], [href*="#"])').first()
+  await prefetch(link)
+  await expect(page.locator(scriptLoadedAhead).first()).toBeAttached()
+  const before = await page.locator(scriptLoadedAhead).count()
+
+  await link.click()
+  await expect.poll(() => page.locator(scriptLoadedAhead).count()).toBeGreaterThan(before)
+})
+
 test('the board opens after its scripts have failed to load ahead', async ({ page }) => {
   const event = await aMeeting('Scripts that failed')
   await page.addInitScript(() => {
