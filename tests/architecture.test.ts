@@ -55,6 +55,7 @@ describe('the file tree', () => {
   it('has one style of imports', () => expect(all(check.otherImportStyles)).toEqual([]))
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
+  it('has no mock that depends on the order of files', () => expect(all(check.mocksWithoutReset)).toEqual([]))
   it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
   it('has only the named filters on an event’s status', () => expect(all(ownEventFilters)).toEqual([]))
   it('gets the names of guests from `joinPersonVisibleToViewerSql`', () => expect(all(check.guestNames)).toEqual([]))
@@ -210,6 +211,7 @@ describe('the checks', () => {
     [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '#lib/events/rules'"],
     [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
     [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
+    [check.mocksWithoutReset, 'tests/unit/a.test.ts', "vi.mock('next/headers')"],
     [check.comparedEnds, 'lib/events/rules.ts', 'if (now >= event.endsAt) return'],
     [check.comparedEnds, 'lib/events/store.ts', 'WHERE e."endsAt" > clock_timestamp()'],
     [check.comparedEnds, 'lib/events/store.ts', 'const where = { endsAt: { gt: now } }'],

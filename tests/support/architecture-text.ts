@@ -71,6 +71,14 @@ export function testsWithoutHelpers({ path, text }: Source): string[] {
   return /\.(?:skipIf|runIf|skip)\(/.test(text) ? [`${path}: skip with needs()`] : []
 }
 
+/** Files share their worker's modules, so a mock would otherwise depend on the order of files. */
+export function mocksWithoutReset({ path, text }: Source): string[] {
+  if (!/^tests\/.+\/.*\.test\.tsx?$/.test(path) || !/^vi\.mock\(/m.test(text)) return []
+
+  const resets = ['vi.hoisted(() => vi.resetModules())', 'afterAll(() => void vi.resetModules())']
+  return resets.filter((line) => !text.includes(line)).map((line) => `${path}: add ${line}`)
+}
+
 /** Only `overAt` says whether an event is over. On a board, `endsAt` is mostly that of a timer. */
 export function comparedEnds({ path, text }: Source): string[] {
   if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || exemptFiles.plannedEnd.includes(path)) return []

@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http'
-import { describe, expect, it, vi } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 import { leaveEverywhere } from '#app/(account)/settings/actions'
 import { deleteMe } from '#app/(account)/settings/delete/actions'
 import { POST as leaveRoute } from '#app/api/boards/[boardId]/leave/route'
@@ -29,6 +29,10 @@ import { accepted, run, watch } from '#tests/support/board'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
 
 // Several people use one browser, one after the other.
+
+// Other files have loaded these modules without the mock, or load them after this one.
+vi.hoisted(() => vi.resetModules())
+afterAll(() => void vi.resetModules())
 
 const jar = vi.hoisted(() => new Map<string, string>())
 const cookies = () => [...jar].map((pair) => pair.join('=')).join('; ')

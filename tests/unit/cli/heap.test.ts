@@ -1,8 +1,12 @@
 import { setFlagsFromString } from 'node:v8'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keepHeapSmall } from '#lib/cli/serve/heap'
 import { trackStream } from '#lib/realtime/open-stream-registry'
 import { minimumNodeVersion } from '../../../lib/programs/install.mjs'
+
+// Other files have loaded these modules without the mock, or load them after this one.
+vi.hoisted(() => vi.resetModules())
+afterAll(() => void vi.resetModules())
 
 vi.mock('node:v8', () => ({ setFlagsFromString: vi.fn() }))
 
