@@ -27,12 +27,21 @@ const READY_MS = 60_000
 const BUSY_MS = 30_000
 const STOP_MS = 8_000
 
-/** Finds the running postmaster (PostgreSQL's main process) of this folder by postmaster.pid. Deletes a stale file. */
-export async function findPostmaster(launchConfig: LaunchConfig, password: string): Promise<Postmaster | undefined> {
+/**
+ * Finds the running postmaster (PostgreSQL's main process) of this folder by postmaster.pid. Deletes a stale file.
+ * @param knownPid - the postmaster that this process has started or joined
+ */
+export async function findPostmaster(
+  launchConfig: LaunchConfig,
+  password: string,
+  knownPid?: number,
+): Promise<Postmaster | undefined> {
   const cluster = await realpath(clusterFolderOf(launchConfig))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port = 0] = readLines(file).map(Number)
   if (!pid || !isProcessAlive(pid)) return undefined
+  // It needn't answer, so that one that hangs or refuses us can still be stopped.
+  if (pid === knownPid && !(await isPortFree(port))) return { pid, port }
 
   const processIds = processesWorkingInFolder(cluster)
   // In a container even root may not see a process's working directory, so also look for our folder in its arguments.

@@ -61,7 +61,7 @@ export async function startEmbeddedPostgres(dataDir: string, options: EmbeddedOp
       await registerProcess(folder, key)
       const release = async () => {
         if (!(await unregisterProcess(folder, key))) return
-        const last = await findPostmaster(launchConfig, password)
+        const last = await findPostmaster(launchConfig, password, pid)
         if (last) await stopPostmaster(last.pid, launchConfig)
       }
       let stopped: Promise<void> | undefined
