@@ -80,7 +80,7 @@ it('refuses an option of npm test before it installs or announces anything', () 
     encoding: 'utf8',
     timeout: 20_000,
   })
-  expect([status, stdout, stderr.trim()]).toEqual([1, '', 'test has no option --watch. It has --date.'])
+  expect([status, stdout, stderr.trim()]).toEqual([1, '', 'test has no option --watch. It has --date and --in-order.'])
 })
 
 it('runs only the file that npm test is given', () => {
