@@ -142,8 +142,8 @@ function watchClick(to: string): { result: Promise<Painted> } {
     const click = await new Promise<Event>((resolve) => addEventListener('click', resolve, true))
     do await nextFrame()
     while (location.pathname !== to)
-    // The frame is painted before the next task.
-    await new Promise((resolve) => setTimeout(resolve))
+    // The first task after the frame is painted. A timer would also wait for the new page's effects.
+    await scheduler.postTask(() => undefined, { priority: 'user-blocking' })
 
     const entries = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
     return {
