@@ -7,7 +7,7 @@ import { runLoad } from '#tests/bench/load'
 import { addMembers, addOrganizer } from '#tests/bench/members'
 import { inTurn, pairOf } from '#tests/bench/numbers'
 import { openRelease, releaseNote } from '#tests/bench/release'
-import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Asked, row } from '#tests/bench/table'
 
 /** Our site, and the earlier release if it is available. */
@@ -45,8 +45,7 @@ export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findi
   bench.say('crowd: visits')
   const { connections: clients, rounds } = bench.size
   const next = await nextMeeting(site)
-  const noted = (await listEvents(site)).find(({ hasNotes }) => hasNotes)
-  if (!noted) throw new Error('The sample community has no notes.')
+  const noted = await meetingWithNotes(site)
   const [cover] =
     /\/covers\/tables\/[\w-]+\.svg/.exec(await (await fetch(site.url + paths.event(next.slug))).text()) ?? []
   if (!cover) throw new Error('The next event has no generated cover.')

@@ -7,7 +7,7 @@ import type { Bench, Findings } from '#tests/bench/bench'
 import { loadNothingAhead } from '#tests/bench/browse'
 import { exchange } from '#tests/bench/client'
 import { emptyPage } from '#tests/bench/pages'
-import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Row, row } from '#tests/bench/table'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { chromiumArgs } from '#tests/support/chromium'
@@ -21,7 +21,7 @@ export async function measureBytes(bench: Bench): Promise<Findings> {
   const site = await openSite(bench)
   const browser = await openBrowser(bench)
   const next = await nextMeeting(site)
-  const noted = (await listEvents(site)).find((event) => event.hasNotes)
+  const noted = await meetingWithNotes(site)
   const empty = await scriptBytes(site, browser, emptyPage)
   const compare = async (name: string, path: string, atMost: number, enter?: Enter): Promise<Row> => {
     const whole = await scriptBytes(site, browser, path, enter)
@@ -31,7 +31,7 @@ export async function measureBytes(bench: Bench): Promise<Findings> {
   const rows = [
     await compare('home', paths.home(), 30),
     await compare('event', paths.event(next.slug), 30),
-    await compare('notes', paths.notes(noted?.slug ?? ''), 30),
+    await compare('notes', paths.notes(noted.slug), 30),
     await compare('board', paths.board(next.slug), 68, (context) => joinBoard(context, site, next.id)),
   ]
   return {

@@ -4,7 +4,7 @@ import type { Bench, Findings } from '#tests/bench/bench'
 import { loadCold, loadNothingAhead, openBrowser, throttle } from '#tests/bench/browse'
 import { type Figures, inTurn, pairOf } from '#tests/bench/numbers'
 import { openRelease, releaseNote } from '#tests/bench/release'
-import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Asked, type Row, row } from '#tests/bench/table'
 
 /** A click on a link. `before` is what the user does first, and `press` is the click. */
@@ -73,8 +73,7 @@ export async function measureNavigation(bench: Bench): Promise<Findings> {
 
 async function pagesOf(site: Site): Promise<Pages> {
   const next = await nextMeeting(site)
-  const noted = (await listEvents(site)).find(({ hasNotes }) => hasNotes)
-  if (!noted) throw new Error('The sample community has no notes.')
+  const noted = await meetingWithNotes(site)
 
   return { event: paths.event(next.slug), board: paths.board(next.slug), notes: paths.notes(noted.slug) }
 }

@@ -111,3 +111,11 @@ export async function nextMeeting(site: Site): Promise<ListedEvent> {
   if (!next) throw new Error('The sample community has no upcoming event.')
   return next
 }
+
+/** The first listed event that has notes. */
+export async function meetingWithNotes(site: Site): Promise<ListedEvent> {
+  const noted = (await listEvents(site)).find(({ hasNotes }) => hasNotes)
+  if (!noted) throw new Error('The sample community has no notes.')
+
+  return noted
+}

@@ -4,7 +4,7 @@ import type { Bench, Findings } from '#tests/bench/bench'
 import { addMeetingsAhead, addPastMeetings, furnishMeetings, withDatabase } from '#tests/bench/community'
 import { type CountingProxy, openCountedSite } from '#tests/bench/counting-proxy'
 import { median } from '#tests/bench/numbers'
-import { listEvents, nextMeeting, type Site, uncached } from '#tests/bench/site'
+import { meetingWithNotes, nextMeeting, type Site, uncached } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 
 const TRIES = 3
@@ -45,13 +45,13 @@ async function growTo(client: Client, events: number): Promise<void> {
 
 async function countPages(site: Site, proxy: CountingProxy): Promise<Map<string, number>> {
   const next = await nextMeeting(site)
-  const noted = (await listEvents(site)).find((event) => event.hasNotes)
+  const noted = await meetingWithNotes(site)
   const pages: Record<string, string> = {
     home: paths.home(),
     events: paths.events(),
     'an event': paths.event(next.slug),
     'all notes': paths.allNotes(),
-    notes: paths.notes(noted?.slug ?? ''),
+    notes: paths.notes(noted.slug),
     resources: paths.resources(),
   }
   const counts = new Map<string, number>()

@@ -5,7 +5,7 @@ import { type Load, loadCold, openBrowser } from '#tests/bench/browse'
 import { measureClicks } from '#tests/bench/clicks'
 import { percentile } from '#tests/bench/numbers'
 import { emptyPage } from '#tests/bench/pages'
-import { listEvents, nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Row, row } from '#tests/bench/table'
 
 /**
@@ -30,8 +30,7 @@ export async function measureWeb(bench: Bench): Promise<Findings> {
 
 async function pagesOf(site: Site): Promise<[name: string, path: string][]> {
   const next = await nextMeeting(site)
-  const noted = (await listEvents(site)).find(({ hasNotes }) => hasNotes)
-  if (!noted) throw new Error('The sample community has no notes.')
+  const noted = await meetingWithNotes(site)
   return [
     ['home', paths.home()],
     ['event', paths.event(next.slug)],

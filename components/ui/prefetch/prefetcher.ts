@@ -20,7 +20,9 @@ export class Prefetcher {
 
     window.fetch = (input, init) => {
       const prefetched = input instanceof URL ? pages.take(input) : null
-      return prefetched?.then((answer) => answer ?? plainFetch(input, init)) ?? plainFetch(input, init)
+      if (!prefetched) return plainFetch(input, init)
+
+      return prefetched.then((answer) => answer ?? plainFetch(input, init))
     }
     const stopWatching = watchOwnChanges(() => pages.discardAll())
 
