@@ -5,9 +5,9 @@ import { listener } from './postgres-listener.ts'
 /**
  * The PostgreSQL NOTIFY channels. `quorum_board`: a board changed (payload `id:version`). `quorum_person`: a person's
  * sessions changed (payload: their id). `quorum_pages`: data on public pages changed (sent by triggers, no payload).
- * `quorum_language`: the site's language was saved (likewise).
+ * `quorum_language` and `quorum_access`: the site's language, or who may read it, was saved (likewise).
  */
-export type Channel = 'quorum_board' | 'quorum_person' | 'quorum_pages' | 'quorum_language'
+export type Channel = 'quorum_board' | 'quorum_person' | 'quorum_pages' | 'quorum_language' | 'quorum_access'
 
 /** Notifies all processes when this transaction commits. The payload is small; receivers read the data from the tables. */
 export async function notify(tx: Tx, channel: Channel, payload: string): Promise<void> {

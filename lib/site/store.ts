@@ -8,6 +8,7 @@ import { defaultBoard, mapBoardSettings } from './schema-board-defaults.ts'
 import {
   type BoardDefaults,
   emptyText,
+  type SiteAccess,
   type SiteText,
   type SiteTextKey,
   type SiteTexts,
@@ -29,6 +30,7 @@ const columns = {
   timeZone: true,
   hourCycle: true,
   language: true,
+  access: true,
   contactEmail: true,
   topics: true,
   logoType: true,
@@ -41,10 +43,11 @@ export async function readSite(tx: Tx): Promise<SiteView | null> {
   const row = await tx.site.findUnique({ where: { id: siteId }, select: columns })
   if (!row) return null
   const { name, stage, headline, hosts, accent, tagline, frequency, timeZone, hourCycle, ...rest } = row
-  const { contactEmail, topics, logoType, logoVersion, revision, language, ...board } = rest
+  const { contactEmail, topics, logoType, logoVersion, revision, language, access, ...board } = rest
   return {
     ...{ name, stage, headline, hosts, accent, tagline, frequency, timeZone, hourCycle, contactEmail, topics },
     language: languageOf(language),
+    access,
     logoVersion: logoType === null ? null : logoVersion,
     mailLogo: logoType === null ? null : env().siteUrl + paths.logo(logoVersion, 'banner'),
     revision,
@@ -64,7 +67,8 @@ export async function readSiteTexts(tx: Tx): Promise<SiteTexts> {
 }
 
 /** The columns that organizers edit, without the logo. */
-export type SiteRow = Omit<SiteView, 'stage' | 'logoVersion' | 'mailLogo' | 'revision' | 'board'> & BoardDefaults
+export type SiteRow = Omit<SiteView, 'stage' | 'access' | 'logoVersion' | 'mailLogo' | 'revision' | 'board'> &
+  BoardDefaults
 
 /** Locks the settings until commit and returns their revision; 0 if there are none yet. */
 export async function lockSite(tx: Tx): Promise<number> {
@@ -79,6 +83,19 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
   const data = { ...row, updatedAt: now }
   const update = { ...data, revision: { increment: 1 } }
   await tx.site.upsert({ where: { id: siteId }, create: { id: siteId, ...data, revision: 1 }, update })
+}
+
+/** Who may read the site, and the email domains at which anyone may join it if it is for members only. */
+export type AccessSettings = { access: SiteAccess; memberDomains: string[] }
+
+/** The domains are not in `SiteView`, so that no page passes them to a browser by accident. */
+export async function readMemberDomains(tx: Tx): Promise<string[]> {
+  return (await tx.site.findUnique({ where: { id: siteId }, select: { memberDomains: true } }))?.memberDomains ?? []
+}
+
+/** Saves the given fields, and keeps the others. After closing a site, call `waitForAllServers`. */
+export async function saveAccessSettings(tx: Tx, settings: Partial<AccessSettings>): Promise<void> {
+  await tx.site.updateMany({ where: { id: siteId }, data: settings })
 }
 
 export async function saveHostAndContact(

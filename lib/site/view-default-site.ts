@@ -14,6 +14,7 @@ export const defaultSite: SiteView = {
   timeZone: 'UTC',
   hourCycle: 'h12',
   language: defaultLanguage,
+  access: 'public',
   contactEmail: null,
   topics: [],
   logoVersion: null,

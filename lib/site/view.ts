@@ -10,6 +10,12 @@ export type Admission = BoardDefaults['admission']
 /** The site's setup state: the sample community, not set up yet, showing the checklist of first steps, or ready. */
 export type SiteStage = 'sample' | 'empty' | 'starting' | 'ready'
 
+/** Who may read the site: everyone, or only signed-in members. */
+export const siteAccesses = ['public', 'members'] as const
+export type SiteAccess = (typeof siteAccesses)[number]
+
+export const isMembersOnly = ({ access }: { access: SiteAccess }): boolean => access === 'members'
+
 export const defaultHeadline = () => t('No agenda. You bring the questions, the room votes.')
 
 /** The site’s settings. `logoVersion` is null if there is no logo. */
@@ -27,6 +33,7 @@ export type SiteView = {
   /** The 12- or 24-hour format for times rendered on the server and in emails. Browsers use their own setting. */
   hourCycle: HourCycle
   language: Language
+  access: SiteAccess
   contactEmail: string | null
   topics: string[]
   logoVersion: number | null
