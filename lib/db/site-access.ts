@@ -78,9 +78,9 @@ export function followSiteAccess(): () => void {
  * Whether only members may read the site. Rejects if that can't be read.
  * @param tx - the caller's transaction, if it has one. What that reads is not remembered, since it may be uncommitted.
  */
-export async function isSiteClosed(tx?: Tx): Promise<boolean> {
+export async function isSiteClosed(tx: Tx = db()): Promise<boolean> {
   const memory = remembered.value
-  const read = () => (memory && !tx ? memory.readAndRemember() : readStoredAccess(tx ?? db()))
+  const read = () => (memory && tx === db() ? memory.readAndRemember() : readStoredAccess(tx))
 
   return ((await memory?.recall()) ?? (await read())) === 'members'
 }

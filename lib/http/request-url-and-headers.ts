@@ -26,3 +26,8 @@ export function acceptsEncoding(request: Pick<IncomingMessage, 'headers'>, encod
     return name === encoding && Number(weight.slice('q='.length)) > 0
   })
 }
+
+/** A request's headers, as the Fetch API takes them. */
+export function webHeadersOf({ headers }: Pick<IncomingMessage, 'headers'>): [string, string][] {
+  return Object.entries(headers).map(([name, value]) => [name, String(value)])
+}

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isOpenPath } from '#lib/http/server/gate-paths'
 import { describeAccess, securitySchemes } from './api-access.ts'
 import type { Files, Operation, Refusals } from './api-operation.ts'
 import { bodyLimitOf } from './body-limit.ts'
@@ -45,15 +46,16 @@ function namedSchemasOf({ answers }: Operation): Json[] {
 }
 
 /** The generic error codes of an operation. They follow from its declaration, such as 413 if it takes a body. */
-function commonErrorCodesOf({ params, query, body, form, method, byToken, anyOrigin }: Operation): Refusals {
+function commonErrorCodesOf({ path, params, query, body, form, method, byToken, anyOrigin }: Operation): Refusals {
   const writes = method !== 'GET'
+  const needsMember = !isOpenPath(path.replaceAll(/[{}]/g, ''))
   return {
     400: ['malformed-address', ...(writes ? ['no-action'] : []), ...(body ? ['malformed-body'] : [])],
     403: ['proxied', ...(writes && !anyOrigin ? ['foreign-origin'] : [])],
     ...(params && { 404: ['not-found'] }),
     ...(body && { 413: ['body-too-large'], 415: form ? ['unsupported-body'] : ['json-only', 'unsupported-body'] }),
     ...((body || query) && { 422: ['invalid'] }),
-    ...(byToken && { 401: ['bad-token'] }),
+    ...(needsMember && { 401: ['members-only', 'bad-token'] }),
     ...((form || byToken) && { 429: ['too-many'] }),
     503: ['unavailable'],
   }

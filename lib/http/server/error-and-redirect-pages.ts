@@ -5,6 +5,7 @@ import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
 import { siteLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -80,7 +81,7 @@ function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean 
 }
 
 /** A form that can be sent again: its action and its values. */
-type SentForm = { action: string; values: Record<string, string> }
+export type SentForm = { action: string; values: Record<string, string> }
 
 /** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
 function errorPageHtml(message: string, method: string | undefined, sent?: SentForm): string {
@@ -111,9 +112,26 @@ export async function withErrorPage(request: Request, answer: Response, sent?: S
 export function errorBodyFor(
   request: IncomingMessage,
   { status, code, message }: { status: number; code: string; message: string },
+  sent?: SentForm,
 ): { type: string; body: string } {
   if (expectsHtmlPage(request.method, (name) => headerOf(request, name)))
-    return { type: htmlType, body: errorPageHtml(message, request.method) }
+    return { type: htmlType, body: errorPageHtml(message, request.method, sent) }
   if (isApiUrl(request.url ?? '/')) return { type: problemType, body: serializeProblemJson(status, { code, message }) }
   return { type: 'text/plain; charset=utf-8', body: `${message}\n` }
+}
+
+/** As `errorBodyFor` with 401, but a browser's page leads to the sign-in, and from there back if the address can be opened. */
+export function signInFirstBodyFor(
+  request: IncomingMessage,
+  refusal: { code: string; message: string },
+): { type: string; body: string } {
+  const { method, url = '/' } = request
+  if (!expectsHtmlPage(method, (name) => headerOf(request, name)))
+    return errorBodyFor(request, { ...refusal, status: 401 })
+
+  const signIn = paths.signIn(method === 'POST' && isApiUrl(url) ? paths.home() : url)
+  const body = `  <h1>${escapeHtml(t('Sign in'))}</h1>
+  <p role="alert">${escapeHtml(refusal.message)}</p>
+  <p><a href="${escapeHtml(signIn)}">${escapeHtml(t('Sign in'))}</a></p>`
+  return { type: htmlType, body: plainHtml(t('Sign in'), body) }
 }

@@ -20,6 +20,8 @@ import { bufferPage } from './buffer-page.ts'
 import { allowedMethodsOf, checkRequest, type RequestCheckSettings } from './check-request.ts'
 import { closeIfBodyUnread } from './close-on-unread-body.ts'
 import { errorBodyFor } from './error-and-redirect-pages.ts'
+import { isOpenRequest, passGate } from './gate.ts'
+import type { GatedStreams } from './gated-streams.ts'
 import type { Verdict } from './host-and-path-checks.ts'
 import { correctNextErrorStatuses } from './next-error-statuses.ts'
 import { OutageWatch } from './outage-watch.ts'
@@ -36,7 +38,7 @@ export function makeRequestHandler(
   dev: boolean,
   files: ReadonlySet<string>,
   handler: Handler,
-  cache?: PageCache,
+  { cache, streams }: { cache?: PageCache | undefined; streams?: GatedStreams } = {},
 ): (request: IncomingMessage, response: ServerResponse) => void {
   const { mode, siteUrl, host, trustProxy } = env()
   const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
@@ -49,17 +51,30 @@ export function makeRequestHandler(
   const renderQueue = new RenderQueue()
   const outageWatch = new OutageWatch(() => checkLiveness(env()))
 
-  /** Only pages wait in the render queue, unless the cache has them. */
-  function renderPage(request: IncomingMessage, context: RequestContext, begin: () => Promise<void>): void {
+  function begin(request: IncomingMessage, context: RequestContext): Promise<void> {
     const { response } = context
-    const render = () => renderQueue.enqueue({ request, response, begin })
+    return withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
+  }
 
-    if (!cache) render()
-    else
-      cache.answer(request, context).then(
-        (done) => done || render(),
-        () => response.destroy(),
-      )
+  /** Takes a request through the gate to its route. Only pages wait in the render queue, unless the cache has them. */
+  async function answer(request: IncomingMessage, context: RequestContext, isInternal: boolean): Promise<void> {
+    const { response } = context
+    const isOpen = isOpenRequest(request, context)
+
+    const passed = isOpen ? 'public' : await withRequestContext(context, () => passGate(request, context))
+    if (passed === 'answered' || response.writableEnded) return
+
+    if (isApiUrl(request.url ?? '/')) {
+      // Any GET of the API may be a stream.
+      if (!isOpen && request.method === 'GET') streams?.add(response)
+      return begin(request, context)
+    }
+
+    // An internal request skips the queue: the request that caused it already has a slot.
+    if (isInternal) return begin(request, context)
+
+    if (passed === 'public' && (await cache?.answer(request, context))) return
+    renderQueue.enqueue({ request, response, begin: () => begin(request, context) })
   }
 
   return (request, response) => {
@@ -92,18 +107,13 @@ export function makeRequestHandler(
     if (!isFile) preparePage(request, context, { dev, https })
     if (path === paths.embed()) allowEmbedding(response)
 
-    const begin = () =>
-      withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
-
-    if (isFile || isApiUrl(url)) return void begin()
+    if (isFile) return void begin(request, context)
 
     // A form is left to wait: it may be an import, and what it sends may still be saved.
-    if (request.method !== 'POST') outageWatch.watch(context)
+    if (request.method !== 'POST' && !isApiUrl(url)) outageWatch.watch(context)
     if (response.writableEnded) return
 
-    // An internal request skips the queue: the request that caused it already has a slot.
-    if (isInternal) void begin()
-    else renderPage(request, context, begin)
+    answer(request, context, isInternal).catch(() => response.destroy())
   }
 }
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Handler as Route } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/body-limit'
+import { webHeadersOf } from '#lib/http/request-url-and-headers'
 import { singleton } from '#lib/singleton'
 import type { Handler } from './request-handler.ts'
 
@@ -34,9 +35,8 @@ async function callRoute(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const headers = Object.entries(request.headers).map(([name, value]): [string, string] => [name, String(value)])
   const body = Buffer.concat(await request.toArray())
-  const webRequest = new Request(`http://here${request.url}`, { method: 'POST', headers, body })
+  const webRequest = new Request(`http://here${request.url}`, { method: 'POST', headers: webHeadersOf(request), body })
 
   const webResponse = await route(webRequest, { params: Promise.resolve(params) })
 

@@ -6,12 +6,14 @@ import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { setTimeout as wait } from 'node:timers/promises'
 import next from 'next'
+import { followSiteAccess } from '#lib/db/site-access'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtime/notify-and-listen'
 import { closeStreams } from '#lib/realtime/open-stream-registry'
 import { createServerWithTimeouts } from './connection-timeouts.ts'
+import { GatedStreams } from './gated-streams.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
 import { PageCache } from './page-cache.ts'
 import { renderPageForCache } from './render-for-cache.ts'
@@ -65,7 +67,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const handler = withStaticFiles(routes, options.builds)
   const cache = options.dev ? undefined : createPageCache(origin)
   followSiteLanguage(cache)
-  server.on('request', makeRequestHandler(options.dev, listPublicFilePaths(), handler, cache))
+  const stopFollowingAccess = followSiteAccess()
+  const streams = new GatedStreams()
+  server.on('request', makeRequestHandler(options.dev, listPublicFilePaths(), handler, { cache, streams }))
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
     await waitForIdleEventLoop()
@@ -77,6 +81,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     close: async () => {
       await closeServer(server, idleConnections)
       await app.close()
+      streams.stop()
+      stopFollowingAccess()
       await Promise.all([stopListening(), closeRateLimiters()])
     },
   }
