@@ -18,15 +18,20 @@ type MailTrait =
    * failed: the email is created again, or is out of date.
    */
   | 'discarded-after-local-mode'
+  /**
+   * A site for members only sends it even to someone who may not join, such as a new address or a deleted person. It
+   * tells them nothing new about the community, except what an organizer wrote to them.
+   */
+  | 'also-to-strangers'
 
 const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'sign-in': ['requested', 'never-resent', 'address-specific', 'discarded-after-local-mode'],
   'report-filed': [],
   'address-from': ['requested', 'never-resent', 'address-specific'],
-  'address-to': ['requested', 'never-resent', 'address-specific'],
-  'address-changed': ['address-specific'],
-  'seat-returned': ['after-deletion'],
-  farewell: ['after-deletion'],
+  'address-to': ['requested', 'never-resent', 'address-specific', 'also-to-strangers'],
+  'address-changed': ['address-specific', 'also-to-strangers'],
+  'seat-returned': ['after-deletion', 'also-to-strangers'],
+  farewell: ['after-deletion', 'also-to-strangers'],
   'rsvp-request': ['requested', 'address-specific'],
   'rsvp-link': ['requested'],
   'rsvp-confirmed': [],
@@ -64,12 +69,12 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'handed-over': [],
   'offer-request': ['requested', 'address-specific'],
   'offer-arrived': [],
-  'offer-answered': [],
-  'offer-email': [],
+  'offer-answered': ['also-to-strangers'],
+  'offer-email': ['also-to-strangers'],
   'subscribe-request': ['requested', 'address-specific'],
   'subscriber-asked': [],
   'guest-asked': [],
-  test: ['requested', 'discarded-after-local-mode'],
+  test: ['requested', 'discarded-after-local-mode', 'also-to-strangers'],
 }
 
 /** Takes the kind as it is stored. One that this version doesn't know has no traits. */

@@ -5,6 +5,7 @@ import { env } from '#lib/env'
 import { retryJobsNow } from '#lib/jobs/queue'
 import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
+import { mayJoin } from '#lib/people/person/membership'
 import { inLanguage } from '#lib/translation/catalogs'
 import type { MailKind, MailTemplates, RenderedMail } from './payload-and-template-types.ts'
 import { sampleGuestDomain } from './rules.ts'
@@ -42,7 +43,8 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
         final: true,
       })
 
-    const rendered = await render(mail.payload, mail.recipient)
+    const mayGetIt = hasMailTrait(mail.kind, 'also-to-strangers') || (await mayJoin(db(), mail.recipient))
+    const rendered = mayGetIt ? await render(mail.payload, mail.recipient) : null
     if (!rendered) return await recordFinalMailStatus(mail, { dropped: true })
 
     setting = mailServerFor(rendered).setting

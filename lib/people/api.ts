@@ -16,7 +16,7 @@ import { reportBody } from './schema-conduct-reports.ts'
 // Not translated in this file: the API's document stays English.
 
 const emptyObject = z.strictObject({})
-const signInRefusals = { 403: ['removed'], 422: ['name-needed'] } as const
+const signInRefusals = { 403: ['removed', 'not-a-member'], 422: ['name-needed'] } as const
 
 export const askForSignIn = operation({
   method: 'POST',
@@ -124,7 +124,7 @@ export const offerSomething = operation({
     201: z.strictObject({ confirmed: z.literal(true) }),
     202: z.strictObject({ confirmed: z.literal(false) }),
   },
-  refusals: { 403: ['removed'], 429: ['too-many'] },
+  refusals: { 403: ['removed', 'own-address-only'], 429: ['too-many'] },
 })
 
 export const confirmOfferLink = operation({
@@ -138,7 +138,7 @@ export const confirmOfferLink = operation({
   body: z.object({}),
   examples: [{}],
   answers: { 200: z.strictObject({ confirmed: z.literal(true) }) },
-  refusals: { 403: ['removed'], 404: ['bad-link'] },
+  refusals: { 403: ['removed', 'not-a-member'], 404: ['bad-link'] },
 })
 
 export const subscribe = operation({
@@ -152,7 +152,7 @@ export const subscribe = operation({
   body: subscribeBody,
   examples: [{ email: 'ana@example.org' }],
   answers: { 202: emptyObject },
-  refusals: { 429: ['too-many'] },
+  refusals: { 403: ['own-address-only'], 429: ['too-many'] },
 })
 
 export const answerSubscription = operation({
@@ -167,7 +167,7 @@ export const answerSubscription = operation({
   body: subscriptionActionBody,
   examples: [{ action: 'confirm' }, { action: 'unsubscribe' }],
   answers: { 200: z.strictObject({ done: z.enum(['confirm', 'unsubscribe', 'undo']) }) },
-  refusals: { 403: ['removed'], 404: ['bad-link'], 409: ['undo-expired'] },
+  refusals: { 403: ['removed', 'not-a-member'], 404: ['bad-link'], 409: ['undo-expired'] },
 })
 
 export const unsubscribeAtOnce = operation({

@@ -9,6 +9,7 @@ import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { handOver } from '#lib/people/manage/commands-handover'
 import type { Handover } from '#lib/people/manage/schema'
+import { checkMayJoin } from '#lib/people/person/membership'
 import {
   checkRoleChange,
   isSignInRequestOpen,
@@ -215,6 +216,9 @@ export async function signInByProvider(
   userAgent: string,
 ): Promise<Result<SignedIn | { link: string }>> {
   return transaction(async (tx) => {
+    const admitted = await checkMayJoin(tx, email)
+    if (!admitted.ok) return admitted
+
     const person = await store.lockExistingPerson(tx, email)
     const now = await readDatabaseTime(tx)
     const returnTo = to ?? null
@@ -250,6 +254,9 @@ async function finishSignIn(
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
+  const admitted = await checkMayJoin(tx, request.email)
+  if (!admitted.ok) return admitted
+
   const known = await store.lockExistingPerson(tx, request.email)
   const person = known ?? (name ? (await store.lockOrCreatePersonByEmail(tx, request.email, name)).person : null)
   if (!person) return nameRequiredError()

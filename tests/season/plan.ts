@@ -8,6 +8,7 @@ import * as invitations from '#tests/season/steps-invitations'
 import * as library from '#tests/season/steps-library'
 import * as links from '#tests/season/steps-links'
 import * as meetings from '#tests/season/steps-meetings'
+import * as membersOnly from '#tests/season/steps-members-only'
 import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
@@ -224,6 +225,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     series.limitAdmission,
     series.admitAnyone,
     atLatest(inOrder(library.addLinkFromNotes, library.tidyLibrary)),
+    membersOnly.closeForAMoment,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -6,6 +6,7 @@ import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports, limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { subscribe } from '#lib/people/api'
+import { checkFormAddress } from '#lib/people/person/membership'
 import { requestSubscription } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
@@ -16,7 +17,10 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   subscribe,
   { name: 'subscribe', keepsDraftOnSuccess: true, back: () => paths.subscribe() },
-  async ({ body, address }) => {
+  async ({ actor, body, address }) => {
+    const allowed = await checkFormAddress(actor, body.email)
+    if (!allowed.ok) return allowed
+
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestSubscription(body)

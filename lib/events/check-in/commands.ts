@@ -11,6 +11,7 @@ import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats-a
 import { enqueuePendingRsvpTopics } from '#lib/events/seats-and-waitlist/pending-topics'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findRsvp } from '#lib/events/store'
+import { mayJoin } from '#lib/people/person/membership'
 import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -88,7 +89,7 @@ export async function addWalkIn(
   if (!event.ok) return event
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const owner = email ? (await lockOrCreatePersonByEmail(tx, email, name)).person : null
+    const owner = email ? await lockOwnerOfAddress(tx, actor, email, name) : null
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const open = checkWalkInsOpen(seats.event, seats.now)
@@ -112,4 +113,11 @@ export async function addWalkIn(
       await recordAuditEntry(tx, actor, { act: 'walk-in-added', subject: 'event', subjectId: eventId, detail })
     return ok({ personId: person?.id ?? id })
   })
+}
+
+/** Only organizers add members. For others, an address that may not join is ignored: a refusal would tell who is one. */
+async function lockOwnerOfAddress(tx: Tx, actor: Actor, email: string, name: string): Promise<Person | null> {
+  if (!isOrganizer(actor) && !(await mayJoin(tx, email))) return null
+
+  return (await lockOrCreatePersonByEmail(tx, email, name)).person
 }

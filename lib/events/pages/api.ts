@@ -55,7 +55,12 @@ export const askForSeat = operation({
   body: rsvpBody,
   examples: [{ name: 'Ana', email: 'ana@example.org', topic: 'Clock skew' }],
   answers: { 202: z.strictObject({}) },
-  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over', 'rsvps-closed'], 429: ['too-many'] },
+  refusals: {
+    403: ['own-address-only'],
+    404: ['no-such-event'],
+    409: ['event-cancelled', 'event-over', 'rsvps-closed'],
+    429: ['too-many'],
+  },
 })
 
 export const askForLink = operation({
@@ -118,7 +123,15 @@ export const actByLink = operation({
   },
   refusals: {
     403: [
-      ...['removed', 'sign-in-for-that', 'not-yours', 'removed-from-board', 'board-locked', 'rsvps-only'],
+      ...[
+        'removed',
+        'not-a-member',
+        'sign-in-for-that',
+        'not-yours',
+        'removed-from-board',
+        'board-locked',
+        'rsvps-only',
+      ],
       ...['code-needed', 'guests-not-allowed', 'not-approved'],
     ],
     404: ['bad-link', 'no-such-event', 'no-such-board', 'no-such-earlier-topic'],

@@ -45,6 +45,7 @@ import type { SeatMode } from '#lib/events/schema'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
 import type { EventPageView, NameChoice, UpcomingRsvp } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { checkMayJoin } from '#lib/people/person/membership'
 import { findPersonByEmail } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -237,7 +238,8 @@ async function checkRsvpLink(text: string): Promise<Result<{ link: RsvpLink; giv
   if (!isRsvpLinkValid(token, link, new Date()))
     return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
 
-  return ok({ link, givesSeat: tokenGivesSeat(token, rsvpTokenScope(link)) })
+  const admitted = await checkMayJoin(db(), link.email)
+  return admitted.ok ? ok({ link, givesSeat: tokenGivesSeat(token, rsvpTokenScope(link)) }) : admitted
 }
 
 /** What the guest entered in the RSVP form. Confirming takes care of the topic and the subscription. */

@@ -39,6 +39,7 @@ import { setRsvpStatus } from '#lib/events/seats-and-waitlist/store-rsvp-updates
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
+import { checkMayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockPerson } from '#lib/people/person/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
@@ -180,7 +181,8 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   if (!isRsvpLinkValid(token, link, now))
     return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
 
-  return ok(link)
+  const admitted = await checkMayJoin(tx, link.email)
+  return admitted.ok ? ok(link) : admitted
 }
 
 /** Finds the RSVP of a link and locks its person, then its event. */

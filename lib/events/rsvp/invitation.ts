@@ -17,6 +17,7 @@ import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findEvent, findRsvp, findRsvps } from '#lib/events/store'
 import { makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
+import { mayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/person/store'
 import { ok, type Result, wrongField } from '#lib/result'
@@ -42,6 +43,7 @@ export async function resolveInvitation(tokenText: string): Promise<Invited | nu
   const recipient = (await db().subscription.findUnique({ where })) ?? (await db().person.findUnique({ where }))
   if (!recipient || checkToken(token, invitationTokenScopeOf(eventId, recipient.email), new Date()) === 'bad')
     return null
+  if (!(await mayJoin(db(), recipient.email))) return null
 
   const givesSeat = tokenGivesSeat(token, invitationTokenScopeOf(eventId, recipient.email))
   return { eventId, recipientId: recipient.id, email: recipient.email, name: recipient.name ?? '', givesSeat }

@@ -1,8 +1,9 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { transaction } from '#lib/db/client'
+import { type Tx, transaction } from '#lib/db/client'
 import type { NewPersonInput } from '#lib/import/schema'
 import { perLanguage } from '#lib/language'
+import { mayJoin } from '#lib/people/person/membership'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { writePeopleBatch } from './commands.ts'
@@ -32,11 +33,19 @@ export async function addPerson(actor: Actor, { email, name = '', ...options }: 
     await lockPeople(tx, [email])
     const reason = (await readSkipReasons(tx, [email], null, !agreed)).get(email)
     if (reason) {
-      const message = refusals()[reason] ?? t('We can’t add this email address.')
+      const message = await explainRefusal(tx, email, reason)
       return fail('conflict', reason, message, { fields: { email: [message] } })
     }
     await writePeopleBatch(tx, [{ email, name, status: 'yes' }], options, null)
     await recordAuditEntry(tx, actor, { act: 'people-imported', subject: 'site', detail: { count: 1, agreed } })
     return ok(null)
   })
+}
+
+async function explainRefusal(tx: Tx, email: string, reason: SkipReason): Promise<string> {
+  const hasLeft = reason === 'unsubscribed' || reason === 'retired'
+  if (hasLeft && !(await mayJoin(tx, email)))
+    return t('They left or were removed. If they want to come back, add them as a guest of an event.')
+
+  return refusals()[reason] ?? t('We can’t add this email address.')
 }

@@ -16,7 +16,7 @@ export const askForNotes = operation({
   body: z.object({ email: emailAddress, subscribe: optionalBoolean }),
   examples: [{ email: 'ana@example.org' }, { email: 'bo@example.org', subscribe: true }],
   answers: { 202: z.strictObject({}) },
-  refusals: { 404: ['no-such-event'], 409: ['event-cancelled'], 429: ['too-many'] },
+  refusals: { 403: ['own-address-only'], 404: ['no-such-event'], 409: ['event-cancelled'], 429: ['too-many'] },
 })
 
 export const confirmNotesLink = operation({

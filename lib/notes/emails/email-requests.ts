@@ -15,6 +15,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
 import { readEventWithNotes } from '#lib/notes/store'
 import { paths } from '#lib/paths'
+import { mayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockExistingPerson } from '#lib/people/person/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
@@ -75,7 +76,7 @@ export async function sendRequestedNotes(eventId: string): Promise<void> {
 async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise<FoundRequest | null> {
   const token = readToken(text)
   const request = token && (await findNotesRequest(tx, token.id))
-  if (request?.event.status !== 'published') return null
+  if (request?.event.status !== 'published' || !(await mayJoin(tx, request.email))) return null
   return token && checkToken(token, notesRequestTokenScope(request), now) === 'good' ? request : null
 }
 

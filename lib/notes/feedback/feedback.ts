@@ -16,6 +16,7 @@ import {
   saveRating,
 } from '#lib/events/feedback/store'
 import { invalidLinkError } from '#lib/events/rules'
+import { mayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockPerson } from '#lib/people/person/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
@@ -42,7 +43,7 @@ type Guest = NonNullable<Awaited<ReturnType<typeof findGuestForFeedback>>>
 export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
   const token = readToken(text)
   const rsvp = token && (await findGuestForFeedback(tx, token.id))
-  if (!rsvp) return null
+  if (!rsvp || !(await mayJoin(tx, rsvp.person.email))) return null
   const scope = feedbackTokenScope({ eventId: rsvp.eventId, email: rsvp.person.email })
   return checkToken(token, scope, now) === 'good' ? rsvp : null
 }

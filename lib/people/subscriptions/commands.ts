@@ -5,6 +5,7 @@ import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { findRequestContext } from '#lib/http/request-context'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
+import { checkMayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/person/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
@@ -60,6 +61,8 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     if (!request || checkToken(token, subscribeRequestTokenScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
+    const admitted = await checkMayJoin(tx, request.email)
+    if (!admitted.ok) return admitted
     // Read the request again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request

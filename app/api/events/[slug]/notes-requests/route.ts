@@ -3,6 +3,7 @@ import { limitEmailRequests } from '#lib/http/rate-limits'
 import { askForNotes } from '#lib/notes/emails/api'
 import { requestNotesByEmail } from '#lib/notes/emails/email-requests'
 import { paths } from '#lib/paths'
+import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**
@@ -12,7 +13,10 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   askForNotes,
   { name: 'notes-request', keepsDraftOnSuccess: true, back: ({ slug }) => paths.askForNotes(slug) },
-  async ({ params, body, address }) => {
+  async ({ actor, params, body, address }) => {
+    const allowed = await checkFormAddress(actor, body.email)
+    if (!allowed.ok) return allowed
+
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestNotesByEmail(params.slug, body)

@@ -3,6 +3,7 @@ import { requestRsvp } from '#lib/events/rsvp/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
+import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**
@@ -17,6 +18,9 @@ export const POST = handleForm(
     back: ({ slug }) => paths.event(slug),
   },
   async ({ actor, params, body, address }) => {
+    const allowed = await checkFormAddress(actor, body.email)
+    if (!allowed.ok) return allowed
+
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
 

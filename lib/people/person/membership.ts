@@ -1,0 +1,51 @@
+import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+import { isSiteClosed } from '#lib/db/site-access'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+/**
+ * Whether this address may get an account, a subscription, a session or an email. On a public site, every address may.
+ * A site for members only admits everyone in People who isn't blocked, those whom an organizer has invited, and the
+ * listed domains. Ask this before anyone but an organizer adds an address.
+ */
+export async function mayJoin(tx: Tx, email: string): Promise<boolean> {
+  if (!(await isSiteClosed(tx))) return true
+
+  const [{ admitted }] = await tx.$queryRaw<[{ admitted: boolean }]>`
+    SELECT coalesce(
+      (SELECT "removedAt" IS NULL FROM "Person" WHERE "email" = ${email}),
+      EXISTS (SELECT FROM "Subscription" WHERE "email" = ${email})
+        OR EXISTS (SELECT FROM "SubscriptionRequest" WHERE "email" = ${email} AND "importedFrom" IS NOT NULL)
+        OR EXISTS (SELECT FROM "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email"
+          AND m."kind" = 'guest-asked' AND m."payload"->>'requestId' = q."id"::text WHERE q."email" = ${email})
+        OR EXISTS (SELECT FROM "ModeratorInvitation" WHERE "email" = ${email})
+        OR EXISTS (SELECT FROM "Site" WHERE split_part(${email}, '@', 2) = ANY("memberDomains"))
+    ) AS "admitted"`
+  return admitted
+}
+
+/** `mayJoin` with its refusal. Only for someone who has proven the address, since it tells whether it is a member's. */
+export async function checkMayJoin(tx: Tx, email: string): Promise<Result<null>> {
+  if (await mayJoin(tx, email)) return ok(null)
+
+  const message = t('This site is for members only, and {email} isn’t one. Ask an organizer to add you.', { email })
+  return fail('forbidden', 'not-a-member', message)
+}
+
+/** On a site for members only, a form takes only the member's own address. All other addresses get the same refusal. */
+export async function checkFormAddress(actor: Actor, email: string): Promise<Result<null>> {
+  if (isOwnEmail(actor, email) || !(await isSiteClosed())) return ok(null)
+
+  const message = t('This site is for members only, so please use the email address that you signed in with.')
+  return fail('forbidden', 'own-address-only', message, { fields: { email: [message] } })
+}
+
+/** How many people in People could sign in if the site were for members only. For organizers. */
+export async function countMembers(actor: Actor): Promise<number> {
+  if (!isOrganizer(actor)) return 0
+
+  const [{ count }] = await db().$queryRaw<[{ count: number }]>`
+    SELECT count(*)::int AS "count" FROM "Person" p FULL JOIN "Subscription" s USING ("email") WHERE p."removedAt" IS NULL`
+  return count
+}

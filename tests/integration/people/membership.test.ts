@@ -1,0 +1,261 @@
+import { globSync, readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { signInCodeFor } from '#lib/auth/sign-in-code'
+import { makeToken } from '#lib/auth/token'
+import { db } from '#lib/db/client'
+import { addWalkIn } from '#lib/events/check-in/commands'
+import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
+import { blockPerson } from '#lib/events/organize/commands-block-person'
+import { getRsvpLinkPageData } from '#lib/events/pages/queries'
+import { assignModerator, withdrawModeratorInvitation } from '#lib/events/roles/moderators'
+import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { getInvitation } from '#lib/events/rsvp/invitation'
+import { newId } from '#lib/ids'
+import { writePeopleBatch } from '#lib/import/people/commands'
+import { addPerson } from '#lib/import/people/commands-add-person'
+import { enqueueMail } from '#lib/mail/outbox'
+import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
+import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#lib/people/commands'
+import { submitOffer } from '#lib/people/offers/commands'
+import { checkFormAddress, countMembers, mayJoin } from '#lib/people/person/membership'
+import { getSignInRequest } from '#lib/people/queries'
+import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
+import { changeAddress } from '#tests/support/change-address'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
+import { deliver, mailbox, tokenIn } from '#tests/support/mails'
+import { closeSite } from '#tests/support/members-only'
+import { actByRsvpLink } from '#tests/support/rsvp-link'
+
+const stranger = 'sam@elsewhere.example.org'
+const admits = (email: string) => mayJoin(db(), email)
+const add = { source: 'The team', message: 'Hi' }
+
+async function lastMailTo(email: string) {
+  await deliver()
+  return (await mailbox(email))[0]
+}
+
+async function signInLinkOf(email: string): Promise<string> {
+  valued(await requestSignIn({ email }, 'a browser'))
+  return tokenIn(await lastMailTo(email), 'sign-in/link')
+}
+
+async function expectNoTraceOf(email: string): Promise<void> {
+  expect(await db().person.count({ where: { email } })).toBe(0)
+  expect(await db().subscription.count({ where: { email } })).toBe(0)
+}
+
+describe('who may join', () => {
+  it('is everyone on a public site', async () => {
+    expect(await admits(stranger)).toBe(true)
+  })
+
+  it('is everyone in People, also after unsubscribing, unless they are blocked', async () => {
+    const olga = await aMember('Olga', 'organizer')
+    const [ana, bo] = [await aPerson('Ana'), await aPerson('Bo')]
+    valued(await addPerson(olga, { email: 'cy@example.org', consent: 'agreed', ...add }))
+    await db().subscription.updateMany({ data: { endedAt: new Date() } })
+    valued(await blockPerson(olga, bo.id))
+    await closeSite(['example.org'])
+
+    expect(await admits(bo.email)).toBe(false)
+    await closeSite()
+    expect([await admits(ana.email), await admits('cy@example.org'), await admits(stranger)]).toEqual([
+      true,
+      true,
+      false,
+    ])
+    expect([await countMembers(olga), await countMembers(visitor)]).toEqual([3, 0])
+  })
+
+  it('is whoever an organizer asked to subscribe, to come or to moderate', async () => {
+    const olga = await aMember('Olga', 'organizer')
+    const event = await anEvent()
+    await closeSite()
+
+    valued(await addPerson(olga, { email: 'ana@example.org', consent: 'ask', ...add }))
+    const guest = { email: 'bo@example.org', name: 'Bo', status: 'yes' } as const
+    await writePeopleBatch(db(), [guest], { consent: 'ask', eventId: event.id, ...add }, null)
+    valued(await assignModerator(olga, event.id, 'cy@example.org'))
+
+    for (const name of ['ana', 'bo', 'cy']) expect(await lastMailTo(`${name}@example.org`), name).toBeDefined()
+    valued(await withdrawModeratorInvitation(olga, event.id, 'cy@example.org'))
+    expect(await admits('cy@example.org')).toBe(false)
+  })
+
+  it.each([
+    ['ana@example.org', true],
+    ['ana@team.example.org', false],
+    ['ana@notexample.org', false],
+    ['example.org@elsewhere.example.org', false],
+  ])('at the domain example.org: %s is %s', async (email, admitted) => {
+    await closeSite(['example.org'])
+
+    expect(await admits(email)).toBe(admitted)
+  })
+
+  it('still is someone whose domain was removed', async () => {
+    await closeSite(['example.org'])
+    valued(await signInByLink({ token: await signInLinkOf('ana@example.org'), name: 'Ana' }, 'a test'))
+
+    await closeSite([])
+
+    expect([await admits('ana@example.org'), await admits('bo@example.org')]).toEqual([true, false])
+  })
+
+  it('follows a member to any address', async () => {
+    const ana = await aMember('Ana')
+    await closeSite()
+
+    await changeAddress(ana, stranger)
+
+    expect([await admits(stranger), await admits(ana.email)]).toEqual([true, false])
+  })
+
+  it('is no longer someone who deleted their account, and the organizer learns how to add them again', async () => {
+    const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
+    await closeSite()
+
+    valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
+
+    expect(await admits(ana.email)).toBe(false)
+    expect(await lastMailTo(ana.email)).toBeDefined()
+    expect(await addPerson(olga, { email: ana.email, consent: 'ask', ...add })).toMatchObject({
+      failure: { message: expect.stringContaining('add them as a guest') },
+    })
+  })
+})
+
+describe('a stranger', () => {
+  it('gets the same page as a member, but no email, and can’t use the code', async () => {
+    await closeSite()
+
+    const { requestId } = valued(await requestSignIn({ email: stranger }, 'a browser'))
+    const attempt = { request: requestId, code: signInCodeFor(requestId), name: 'Sam' }
+
+    expect(codeOf(await signInByCode(attempt, 'a browser', 'a test'))).toBe('not-a-member')
+    expect(await lastMailTo(stranger)).toBeUndefined()
+    expect(await getSignInRequest(visitor, requestId, 'a browser')).toEqual({ email: stranger })
+    await expectNoTraceOf(stranger)
+  })
+
+  it('can’t sign in with a provider', async () => {
+    await closeSite()
+
+    expect(codeOf(await signInByProvider({ email: stranger }, 'a browser', 'a test'))).toBe('not-a-member')
+  })
+
+  it('can’t use the links that were sent while the site was public', async () => {
+    const event = await anEvent()
+    const signIn = await signInLinkOf(stranger)
+    valued(await requestRsvp(event.slug, { name: 'Sam', email: stranger, subscribe: true }))
+    const rsvp = tokenIn(await lastMailTo(stranger), 'rsvp')
+    valued(await requestSubscription({ email: stranger }))
+    const subscribe = tokenIn(await lastMailTo(stranger), 'subscribe')
+    valued(await requestNotesByEmail(event.slug, { email: stranger, subscribe: true }))
+    const notes = tokenIn(await lastMailTo(stranger), 'notes-request')
+
+    await closeSite()
+
+    expect(codeOf(await signInByLink({ token: signIn, name: 'Sam' }, 'a test'))).toBe('not-a-member')
+    expect(codeOf(await getRsvpLinkPageData(visitor, rsvp))).toBe('not-a-member')
+    expect(codeOf(await actByRsvpLink(visitor, rsvp, { action: 'confirm' }, 'a test'))).toBe('not-a-member')
+    expect(codeOf(await applySubscriptionLinkAction(subscribe, 'confirm'))).toBe('not-a-member')
+    expect(codeOf(await confirmNotesRequest(notes))).toBe('bad-link')
+    await expectNoTraceOf(stranger)
+    expect(await db().session.count()).toBe(0)
+  })
+
+  it('doesn’t get the notes that they asked for while the site was public', async () => {
+    const event = await anEvent()
+    const tree = { type: 'root', children: [] }
+    await db().notes.create({
+      data: { eventId: event.id, markdown: '', tree, status: 'published', publishedAt: new Date() },
+    })
+    const ana = await aPerson('Ana')
+    for (const email of [stranger, ana.email]) {
+      const { id } = await db().notesRequest.create({
+        data: { id: newId(), eventId: event.id, email, confirmedAt: new Date() },
+      })
+      await enqueueMail(db(), { kind: 'notes-sent', to: email, payload: { requestId: id } })
+    }
+
+    await closeSite()
+
+    expect(await lastMailTo(stranger)).toBeUndefined()
+    expect(await lastMailTo(ana.email)).toBeDefined()
+  })
+
+  it('is added at the door by an organizer, but only by name by a moderator', async () => {
+    const [olga, mo] = [await aMember('Olga', 'organizer'), await aMember('Mo')]
+    const event = await anEvent({ startsAt: fromNow(hour), endsAt: fromNow(2 * hour) })
+    valued(await assignModerator(olga, event.id, mo.email))
+    await closeSite()
+
+    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Sam', email: stranger }))
+    await expectNoTraceOf(stranger)
+    expect(await db().walkIn.count()).toBe(1)
+
+    valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Sam', email: stranger }))
+    expect(await admits(stranger)).toBe(true)
+  })
+})
+
+it('ends a blocked person’s links to events', async () => {
+  const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
+  const event = await anEvent()
+  valued(await rsvpAsMember(ana, event.id))
+  const rsvp = linkOf(event, (await db().rsvp.findFirstOrThrow()).id, ana.email)
+  const invitation = `${event.id}.${makeToken(ana.id, fromNow(day), invitationTokenScopeOf(event.id, ana.email))}`
+  const open = async () =>
+    [await getRsvpLinkPageData(visitor, rsvp), await getInvitation(visitor, invitation)].map(codeOf)
+  await closeSite()
+  expect(await open()).toEqual(['ok', 'ok'])
+
+  valued(await blockPerson(olga, ana.id))
+
+  expect(await open()).toEqual(['not-a-member', 'bad-link'])
+})
+
+it('takes only a member’s own address in a form, and refuses a member’s like a stranger’s', async () => {
+  const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
+  expect(codeOf(await checkFormAddress(ana, stranger))).toBe('ok')
+
+  await closeSite()
+
+  expect(codeOf(await checkFormAddress(ana, ana.email))).toBe('ok')
+  expect(codeOf(await checkFormAddress(ana, stranger))).toBe('own-address-only')
+  expect(await checkFormAddress(ana, bo.email)).toEqual(await checkFormAddress(ana, stranger))
+  expect(codeOf(await submitOffer(ana, { kind: 'volunteer', name: 'Sam', email: stranger, help: 'Tea' }))).toBe(
+    'own-address-only',
+  )
+})
+
+it('asks who may join in every file that adds an address, unless only organizers reach it', () => {
+  const adds =
+    /\b(?:lockOrCreatePe(?:rson|ople)ByEmail|subscribeConfirmedEmail|upsertSubscription)\(|\.(?:person|subscription)\.(?:create|upsert)|INSERT INTO "(?:Person|Subscription)"/
+  const unchecked = globSync('lib/**/*.ts', { exclude: ['lib/db/generated/**', 'lib/sample/**'] }).filter((file) => {
+    const source = readFileSync(file, 'utf8')
+    return adds.test(source) && !source.includes('/membership')
+  })
+
+  expect(unchecked.sort()).toEqual(
+    [
+      // The SQL itself.
+      'lib/people/person/store.ts',
+      'lib/people/subscriptions/store.ts',
+      // Organizers, and the operator.
+      'lib/events/guests/commands.ts',
+      'lib/events/roles/commands-with.ts',
+      'lib/events/roles/volunteer-offers.ts',
+      'lib/import/people/store.ts',
+      'lib/people/manage/commands-make-organizer.ts',
+      // Behind `resolveRsvpLink`, which asks.
+      'lib/events/rsvp/commands-confirm.ts',
+      // For someone who has an account and isn't blocked.
+      'lib/events/regulars/future-events.ts',
+    ].sort(),
+  )
+})
