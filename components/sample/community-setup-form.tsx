@@ -6,6 +6,7 @@ import { type FormAction, formValues, initialFormState } from '#components/organ
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { AccentColorField } from '#components/site/accent-color-field.tsx'
+import { AccessFields } from '#components/site/access-fields.tsx'
 import { LanguageField } from '#components/site/language-field.tsx'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
@@ -15,6 +16,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { currentZoneName } from '#lib/date-format'
 import { defaultLanguage, languageOf, languages, siteLanguage, suggestLanguage } from '#lib/language'
+import type { SiteAccess } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 const scope = 'welcome'
@@ -50,10 +52,12 @@ type Props = {
   asksEmail: boolean
   backupFolder: string | null
   zones: readonly Suggestion[]
+  access: SiteAccess
 }
 
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
-export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, backupFolder, zones }: Props): ReactNode {
+export function CommunitySetupForm(props: Props): ReactNode {
+  const { action, chooseLanguage, name, asksEmail, backupFolder, zones, access } = props
   const timeZone = useBrowserValue(browserZone, '')
   const language = useBrowserValue(suggestedLanguage, siteLanguage())
   const [beforeSwitch] = useState(() => formBeforeSwitch && formValues(new FormData(formBeforeSwitch)))
@@ -65,7 +69,7 @@ export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, ba
   }, [language, chooseLanguage])
   const { failure, submit, field, typed } = useForm(action, {
     scope,
-    defaults: ({ values }) => ({ name, timeZone, language, ...beforeSwitch, ...values }),
+    defaults: ({ values }) => ({ name, timeZone, language, access, ...beforeSwitch, ...values }),
   })
   // Submit by hand, or React would reset the form, and an error in another field would lose the chosen logo.
   const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
@@ -116,6 +120,9 @@ export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, ba
       />
       <PictureField name="logo" scope={scope} label={t('Logo')} optional errors={failure?.fields?.logo} />
       <AccentColorField {...field('accent')} />
+      <div className="border-line border-b">
+        <AccessFields field={field} saved={access} />
+      </div>
       {backupFolder ? (
         <Notice silent title={t('This replaces the sample, and anything you added to it.')}>
           <p>

@@ -4,8 +4,9 @@ import type { HourCycle } from '#lib/date-format'
 import { formatTime } from '#lib/date-format'
 import { languageOf, languages, perLanguage } from '#lib/language'
 import { defaultAccent } from '#lib/site/rules-accent-color'
-import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
+import { type Admission, type SiteAccess, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { t } from '#lib/translation/t'
+import { accessLabels } from './access-fields.tsx'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
 import { admissionLabels } from './board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from './board-settings-form-values.ts'
@@ -28,6 +29,8 @@ const fieldLabels = perLanguage(
     hourCycle: t('time format'),
     language: t('language'),
     contactEmail: t('contact'),
+    access: t('choice of who can see the site'),
+    memberDomains: t('list of email domains'),
     topics: t('list of popular topics'),
     about: t('text “About”'),
     format: t('text “Format”'),
@@ -51,12 +54,13 @@ export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflic
   return mergeConcurrentEdit(fieldLabels(), typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleLabel(value as HourCycle)
     if (name === 'language') return languages[languageOf(value)].name
+    if (name === 'access') return t('“{text}”', { text: accessLabels()[value as SiteAccess] })
     if (name === 'admission') return t('“{text}”', { text: admissionLabels()[value as Admission] })
     return settingsCheckboxNames().some((box) => box === name) ? (value === 'on' ? t('yes') : t('no')) : null
   })
 }
 
-export function settingsFormValuesOf(site: SiteView, texts: SiteTexts): FormValues {
+export function settingsFormValuesOf(site: SiteView, texts: SiteTexts, memberDomains: string[] = []): FormValues {
   const { name, tagline, frequency, timeZone, hourCycle, contactEmail, topics, revision, board } = site
   return {
     revision: String(revision),
@@ -70,6 +74,8 @@ export function settingsFormValuesOf(site: SiteView, texts: SiteTexts): FormValu
     hourCycle,
     language: site.language,
     contactEmail: contactEmail ?? '',
+    access: site.access,
+    memberDomains: memberDomains.join(', '),
     topics: topics.join('\n'),
     ...Object.fromEntries(siteTextKeys.map((key) => [key, texts[key].markdown])),
     ...boardSettingsFormValuesOf(board),

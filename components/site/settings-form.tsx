@@ -12,9 +12,10 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { languageOf, languages, perLanguage } from '#lib/language'
-import { defaultHeadline } from '#lib/site/view'
+import { defaultHeadline, type SiteAccess } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { AccentColorField } from './accent-color-field.tsx'
+import { AccessFields } from './access-fields.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { LanguageField } from './language-field.tsx'
 import { LogoField } from './logo-field.tsx'
@@ -63,10 +64,12 @@ type Props = {
   values: FormValues
   zones: readonly Suggestion[]
   logoVersion: number | null
+  access: SiteAccess
+  memberCount: number
 }
 
 /** The form for the site’s settings. Keeps its values after an error. */
-export function SettingsForm({ who, action, values, zones, logoVersion }: Props): ReactNode {
+export function SettingsForm({ who, action, values, zones, logoVersion, access, memberCount }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
@@ -136,6 +139,7 @@ export function SettingsForm({ who, action, values, zones, logoVersion }: Props)
           />
           <TextInput {...field('frequency')} label={t('How often you meet')} optional placeholder={t('monthly')} />
         </CollapsibleFields>
+        <AccessFields field={field} saved={access} memberCount={memberCount} />
         <CollapsibleFields
           title={t('About page')}
           summary={t('Who you are, format, popular topics')}

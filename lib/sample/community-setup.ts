@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { processBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { waitForAllServers } from '#lib/db/site-access'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
 import { defaultLanguage, type Language, languages } from '#lib/language'
@@ -19,7 +20,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import type { Bytes } from '#lib/site/pictures/queries'
 import { convertLogo } from '#lib/site/queries-logo'
 import { customAccentOf } from '#lib/site/rules-accent-color'
-import { readSite, saveLogo } from '#lib/site/store'
+import { readSite, saveAccessSettings, saveLogo } from '#lib/site/store'
 import { switchDefaultTexts } from '#lib/site/switch-default-texts'
 import { defaultSite } from '#lib/site/view-default-site'
 import { t } from '#lib/translation/t'
@@ -136,11 +137,14 @@ export async function setUpCommunity(
         updatedAt: now,
       },
     })
+    await saveAccessSettings(tx, input)
     if (logo.value) await saveLogo(tx, { bytes: logo.value, type: 'image/webp' }, now)
     await recordAuditEntry(tx, { kind: 'member', id }, { act: 'settings-saved', subject: 'site' })
     return ok({ sessionId: organizer ? null : await createSession(tx, id, userAgent, now) })
   })
   await loadSiteLanguage()
+  if (started.ok && input.access === 'members') await waitForAllServers()
+
   return started
 }
 

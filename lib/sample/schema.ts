@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { personName } from '#lib/people/person/schema'
-import { accent, language } from '#lib/site/schema'
+import { accent, accessFields, language } from '#lib/site/schema'
 import { checkbox, emailAddress, label, optional, prose } from '#lib/text'
 import { tField } from '#lib/translation/t'
 
@@ -16,6 +16,7 @@ export const newCommunity = z.object({
   language: language.optional(),
   timeZone,
   accent,
+  ...accessFields,
 })
 
 export type NewCommunity = z.output<typeof newCommunity>

@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { isSiteClosed, waitForAllServers } from '#lib/db/site-access'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -36,13 +37,16 @@ export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen?: number 
 /** Saves the settings, unless they were changed since `revision`. The board’s defaults apply only to new boards. */
 export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
+  const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...withoutTexts } = input
+  const { access, memberDomains, ...given } = withoutTexts
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given
   const accent = customAccentOf(color)
   row.ladder = [...row.ladder, ...extensions]
   if (noThumbLimit) row.romanVoteSeconds = 0
   const texts = renderTexts({ about, format, problems, credits, call, conduct, privacy, imprint })
   if (!texts.ok) return texts
+
+  const closesSite = access === 'members' && !(await isSiteClosed())
   const saved = await transaction(async (tx) => {
     if ((await store.lockSite(tx)) !== revision)
       return editConflict(
@@ -56,10 +60,13 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?:
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await switchDefaultTexts(tx, language)
     await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
+    await store.saveAccessSettings(tx, { access, memberDomains })
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })
   await loadSiteLanguage()
+  if (saved.ok && closesSite) await waitForAllServers()
+
   return saved
 }
 

@@ -4,6 +4,7 @@ import { env } from '#lib/env'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { t } from '#lib/translation/t'
+import { mayEditSite } from './policy.ts'
 import * as store from './store.ts'
 import { markdownKindOfSiteText, type SiteTexts, type SiteView } from './view.ts'
 import { defaultConduct } from './view-default-code-of-conduct.ts'
@@ -31,6 +32,11 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
   return texts.conduct.markdown
     ? texts
     : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct(), markdownKindOfSiteText('conduct')) }
+}
+
+/** The email domains at which anyone may join a site for members only. For organizers. */
+export async function getMemberDomains(actor: Actor): Promise<string[]> {
+  return mayEditSite(actor) ? store.readMemberDomains(db()) : []
 }
 
 /** The first paragraph of the About text, as plain text. Empty if there is none. */

@@ -3,8 +3,10 @@ import { timeZone } from '#lib/dates'
 import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { t, tField, tLater } from '#lib/translation/t'
+import { cutAtWord } from '#lib/unicode'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardFormFields, extensionsText, maxTimeboxes } from './schema-board-defaults.ts'
+import { siteAccesses } from './view.ts'
 
 export const hostsText = prose(tField('“Hosted by”'), 120, 'one')
 
@@ -31,6 +33,32 @@ export const accent = optional(
 
 export const language = z.enum(languageCodes, { error: tLater('Choose a language.') })
 
+const maxMemberDomains = 50
+
+/** A whole address is refused, since its domain may be that of a public provider. */
+const memberDomains = prose(tField('The list of domains'), 4000).transform((text, context) => {
+  const domains = new Set<string>()
+  for (const typed of text.match(/[^\s,;]+/g) ?? []) {
+    const address = emailAddress.safeParse(`name@${typed.replace(/^@/, '')}`)
+    if (address.success) domains.add(address.data.slice('name@'.length))
+    else context.addIssue({ code: 'custom', message: notADomain(typed) })
+  }
+
+  if (domains.size > maxMemberDomains)
+    context.addIssue({ code: 'custom', message: t('List up to {max} domains.', { max: maxMemberDomains }) })
+  return [...domains]
+})
+
+function notADomain(typed: string): string {
+  return t('“{text}” isn’t a domain. Enter only what follows the @, like example.org.', { text: cutAtWord(typed, 80) })
+}
+
+/** A form that was opened before these fields existed leaves them out, and must not open the site. */
+export const accessFields = {
+  access: z.enum(siteAccesses, { error: tLater('Choose who can see the site.') }).exactOptional(),
+  memberDomains: memberDomains.exactOptional(),
+}
+
 // A form lists its errors in the order of the schema, where `extensions` comes before the thumb vote.
 const { romanVoteSeconds, ...otherBoardFields } = boardFormFields
 
@@ -47,6 +75,7 @@ export const siteSettings = z
     language: language.optional(),
     hourCycle: z.enum(['h12', 'h23'], { error: tLater('Choose a time format.') }).default('h12'),
     contactEmail: optional(emailAddress),
+    ...accessFields,
     topics: topicLines.default([]),
     about: text,
     format: text,

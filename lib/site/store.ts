@@ -88,14 +88,18 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
 /** Who may read the site, and the email domains at which anyone may join it if it is for members only. */
 export type AccessSettings = { access: SiteAccess; memberDomains: string[] }
 
+type GivenAccessSettings = { [Name in keyof AccessSettings]?: AccessSettings[Name] | undefined }
+
 /** The domains are not in `SiteView`, so that no page passes them to a browser by accident. */
 export async function readMemberDomains(tx: Tx): Promise<string[]> {
   return (await tx.site.findUnique({ where: { id: siteId }, select: { memberDomains: true } }))?.memberDomains ?? []
 }
 
 /** Saves the given fields, and keeps the others. After closing a site, call `waitForAllServers`. */
-export async function saveAccessSettings(tx: Tx, settings: Partial<AccessSettings>): Promise<void> {
-  await tx.site.updateMany({ where: { id: siteId }, data: settings })
+export async function saveAccessSettings(tx: Tx, settings: GivenAccessSettings): Promise<void> {
+  const { access, memberDomains } = settings
+  const data = { ...(access && { access }), ...(memberDomains && { memberDomains }) }
+  await tx.site.updateMany({ where: { id: siteId }, data })
 }
 
 export async function saveHostAndContact(

@@ -3,6 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warning.tsx'
+import { ReturnPathField } from '#components/people/return-path-field.tsx'
 import { SignInProviderButtons } from '#components/people/sign-in-provider-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
@@ -13,6 +14,8 @@ import { env } from '#lib/env'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/person/schema'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Sign in'), robots: { index: false } })
@@ -22,24 +25,35 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   const target = returnPath.parse(to)
   if ((await currentActor()).kind === 'member') redirect(target ?? paths.settings())
   const draft = await currentFormDraft('sign-in', draftId)
-  const suggests = target?.split('?')[0] === paths.suggest()
-  const why = t('Sign in to suggest a link, so that the organizers know who it’s from.')
+  const site = await currentSite()
+  const why = whySignIn(site, target)
   const how = t('No password. We’ll email you a link and a code.')
   const field = draftFieldOf(draft)
   return (
     <Page width="narrow">
-      <PageHeader title={t('Sign in')} lead={suggests ? `${why} ${how}` : how} />
+      <PageHeader title={t('Sign in')} lead={why ? `${why} ${how}` : how} />
       <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
-          <input type="hidden" name="to" value={target ?? ''} />
+          <ReturnPathField to={target} />
           <TextInput {...field('email')} type="email" label={t('Email')} autoComplete="email" required />
           <SubmitButton wide>{t('Email me a link')}</SubmitButton>
-          <p className="text-fine text-muted">{t('New here? The same email creates your account.')}</p>
+          <p className="text-fine text-muted">
+            {isMembersOnly(site)
+              ? t('Not a member yet? Ask an organizer to add you.')
+              : t('New here? The same email creates your account.')}
+          </p>
         </form>
       </Card>
       <SignInProviderButtons providers={env().signInProviders} to={target} />
     </Page>
   )
+}
+
+function whySignIn(site: SiteView, target: string | undefined): string | null {
+  if (isMembersOnly(site)) return t('This site is for members only.')
+
+  const suggests = target?.split('?')[0] === paths.suggest()
+  return suggests ? t('Sign in to suggest a link, so that the organizers know who it’s from.') : null
 }

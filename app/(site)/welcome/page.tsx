@@ -9,6 +9,7 @@ import { currentActor } from '#lib/http/current-request'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSetupFormData } from '#lib/sample/community-setup'
+import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 import { chooseLanguage, start } from './actions.ts'
 
@@ -33,6 +34,7 @@ export default async function WelcomePage(): Promise<ReactNode> {
         asksEmail={!organizer}
         backupFolder={backupFolder}
         zones={zoneOptions()}
+        access={(await currentSite()).access}
       />
     </Page>
   )

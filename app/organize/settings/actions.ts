@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { ok, type Result } from '#lib/result'
 import { type LogoChange, removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { readUploadedPicture } from '#lib/site/pictures/queries'
-import { getSite, getSiteTexts } from '#lib/site/queries'
+import { getMemberDomains, getSite, getSiteTexts } from '#lib/site/queries'
 import { prepareLogo } from '#lib/site/queries-logo'
 import { siteSettings } from '#lib/site/schema'
 
@@ -43,7 +43,11 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
     },
     done: () => redirectAfterSettingsChange('saved'),
     stale: async (actor, _input, values) => {
-      const theirs = settingsFormValuesOf(await getSite(actor), await getSiteTexts(actor))
+      const theirs = settingsFormValuesOf(
+        await getSite(actor),
+        await getSiteTexts(actor),
+        await getMemberDomains(actor),
+      )
       return mergeSettingsEdit(values, theirs)
     },
   })

@@ -17,9 +17,11 @@ import { getReminders } from '#lib/events/reminders/queries'
 import { getBackupStatus } from '#lib/health/queries'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { countMembers } from '#lib/people/person/membership'
 import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
-import { getSiteTexts } from '#lib/site/queries'
+import { getMemberDomains, getSiteTexts } from '#lib/site/queries'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { remind, saveSettings } from './actions.ts'
 
@@ -39,6 +41,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   if (!mayEditSite(actor)) return forbiddenPage(t('Only organizers can change site settings.'))
   const { done, at } = await searchParams
   const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(actor), getBackupStatus(actor)])
+  const [memberDomains, memberCount] = await Promise.all([getMemberDomains(actor), countMembers(actor)])
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   const since = String(at)
   return (
@@ -50,9 +53,11 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         key={`form-${since}`}
         who={actor.id}
         action={saveSettings}
-        values={settingsFormValuesOf(site, texts)}
+        values={settingsFormValuesOf(site, texts, memberDomains)}
         zones={zoneOptions()}
         logoVersion={site.logoVersion}
+        access={site.access}
+        memberCount={memberCount}
       />
       <Section title={t('Emails, embeds, and backups')} className="max-w-[46rem] pt-6">
         <div className="border-line border-b">
@@ -63,7 +68,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
           >
             <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
           </CollapsibleFields>
-          <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />
+          {isMembersOnly(site) ? null : <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />}
           <BackupSection {...backups} zone={site.timeZone} />
           <ExportSection />
         </div>

@@ -15,6 +15,8 @@ import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/http/cu
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getSignInRequest } from '#lib/people/queries'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Enter your code') })
@@ -25,14 +27,15 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
   const browser = await currentBrowserHash()
   const open = await getSignInRequest(await currentActor(), request, browser)
   const draft = await currentFormDraft('sign-in-code', draftId)
+  const site = await currentSite()
+
+  const noCookies = t('Your browser didn’t keep ours. Allow cookies for this site, then ask for a new email.')
   if (!open && browser === null)
     return (
       <Page width="narrow">
         <PageHeader
           title={t('Signing in needs cookies')}
-          lead={t(
-            'Your browser didn’t keep ours. Allow cookies for this site, then ask for a new email. You can read everything without signing in.',
-          )}
+          lead={isMembersOnly(site) ? noCookies : `${noCookies} ${t('You can read everything without signing in.')}`}
         />
         <ButtonLink href={paths.signIn()}>{t('Try again')}</ButtonLink>
       </Page>
@@ -47,13 +50,19 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
         <ButtonLink href={paths.signIn()}>{t('Get a new code')}</ButtonLink>
       </Page>
     )
+
+  const email = <strong className="wrap-anywhere">{open.email}</strong>
   return (
     <Page width="narrow">
       <PageHeader
         title={t('Check your email')}
-        lead={tRich('We emailed {email}. Open the link, or enter the code here.', {
-          email: <strong className="wrap-anywhere">{open.email}</strong>,
-        })}
+        lead={
+          isMembersOnly(site)
+            ? tRich('If {email} can join this site, we’ve emailed it. Open the link, or enter the code here.', {
+                email,
+              })
+            : tRich('We emailed {email}. Open the link, or enter the code here.', { email })
+        }
       />
       <Card tone="act">
         <form method="post" action={paths.api.signInCode()} className="grid gap-5">

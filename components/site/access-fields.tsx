@@ -1,0 +1,96 @@
+import type { ReactNode } from 'react'
+import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { perLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
+import { type SiteAccess, siteAccesses } from '#lib/site/view'
+import { t } from '#lib/translation/t'
+
+export const accessLabels = perLanguage(
+  (): Record<SiteAccess, string> => ({ public: t('Everyone'), members: t('Members only') }),
+)
+
+type Props = {
+  field: (name: string) => Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }
+  /** The setting as it is saved now. */
+  saved: SiteAccess
+  /** How many people have access to a site for members only. Left out for a new community, which has no past. */
+  memberCount?: number
+}
+
+/** Who can see the site. CSS shows what follows from the choice, so that it works without scripts too. */
+export function AccessFields({ field, saved, memberCount }: Props): ReactNode {
+  const access = field('access')
+  const domains = field('memberDomains')
+  const isOpen = Boolean(access.errors || domains.errors) || access.defaultValue !== saved
+
+  return (
+    <CollapsibleFields title={t('Who can see the site')} summary={accessLabels()[saved]} open={isOpen}>
+      <div className="group/access grid gap-5">
+        <Select key={access.defaultValue} {...access} label={t('Open to')}>
+          {siteAccesses.map((value) => (
+            <option key={value} value={value}>
+              {accessLabels()[value]}
+            </option>
+          ))}
+        </Select>
+        {saved === 'members' && memberCount !== undefined ? (
+          <div className="group-has-[[value=members]:checked]/access:hidden">
+            <Notice silent tone="warning" title={t('Everyone will see all your events, boards and notes.')}>
+              <p>{t('That includes what people wrote while the site was for members only.')}</p>
+            </Notice>
+          </div>
+        ) : null}
+        <div className={cx('grid gap-5', !domains.errors && 'group-has-[[value=public]:checked]/access:hidden')}>
+          <WhoIsAMember count={memberCount} />
+          <TextInput
+            {...domains}
+            label={t('Email domains')}
+            optional
+            hint={t('Anyone with an address there can sign in too. Removing a domain removes no one.')}
+            placeholder="example.org"
+            autoComplete="off"
+            autoCapitalize="none"
+            spellCheck={false}
+          />
+          <WhatChanges wasPublic={memberCount !== undefined && saved === 'public'} />
+        </div>
+      </div>
+    </CollapsibleFields>
+  )
+}
+
+function WhoIsAMember({ count }: { count: number | undefined }): ReactNode {
+  if (count === undefined)
+    return <p>{t('Members are the people you add or import. They sign in once on each device.')}</p>
+
+  return (
+    <p>
+      {tRich(
+        '<link>{count, plural, one {# person} other {# people}}</link> can sign in: everyone who ever confirmed an RSVP, subscribed, signed in or was added. Block someone to end their access.',
+        { count, link: <TextLink href={paths.organizePeople()} /> },
+      )}
+    </p>
+  )
+}
+
+function WhatChanges({ wasPublic }: { wasPublic: boolean }): ReactNode {
+  return (
+    <ul className="grid list-disc gap-2 ps-5 text-muted">
+      <li>
+        {t('The site’s name, tagline, logo, contact address and policies stay public.')}{' '}
+        {wasPublic ? t('What was public until now may have been copied.') : null}
+      </li>
+      <li>{t('An emailed link still opens its own page, and webhooks keep sending.')}</li>
+      <li>
+        {t(
+          'These are off: public feeds, the embed, link previews, the subscribe form, your pictures in emails, and RSVPs, offers and boards without an account.',
+        )}
+      </li>
+    </ul>
+  )
+}

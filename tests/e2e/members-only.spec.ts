@@ -1,0 +1,259 @@
+import { expect, type Page } from '@playwright/test'
+import sharp from 'sharp'
+import { findLibfaketime } from '#tests/commands/testing/clock'
+import { choosePhase } from '#tests/support/board-page'
+import { needs, test } from '#tests/support/browser'
+import { Clock } from '#tests/support/evening/clock'
+import { secondThursdayOf, year } from '#tests/support/evening/community'
+import { pressInMail } from '#tests/support/evening/mailbox'
+import { aPerson, button, expectToRead, type Person, press, propose, untilSaved } from '#tests/support/evening/people'
+import { expectSeatSaved, guestWords } from '#tests/support/guest'
+import { OwnSite } from '#tests/support/own-site'
+import { awaitMail, mailsTo, unfold } from '#tests/support/site'
+
+// An online evening behind the sign-in. Members follow emails and visible buttons. Its texts have one word that a stranger
+// must never read.
+
+const word = 'Xylocarpus'
+const topic = `${word} retries & “budgets”`
+const note = `Add jitter to ${word}.`
+const tonight = (time: string) => new Date(`${secondThursdayOf('01')}T${time}Z`)
+
+let site: OwnSite
+let clock: Clock
+let callUrl: string
+/** The organizer. */
+let olga: Person
+/** Is added by Olga, and invited. */
+let ivan: Person
+/** Has an address at the listed domain, and only the event's link. */
+let dora: Person
+/** A stranger. */
+let sam: Person
+
+/** Every address that a member's browser has read, and those of them that failed. */
+const seen = new Set<string>()
+const failed: string[] = []
+
+test.use({ timezoneId: 'UTC', locale: 'en-US' })
+
+test.beforeEach(async ({ browser }) => {
+  const libfaketime = await findLibfaketime()
+  needs('the package faketime', libfaketime)
+
+  site = await OwnSite.prepare('members-only')
+  callUrl = `${site.url}/robots.txt`
+  clock = new Clock(site, libfaketime)
+  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
+
+  const called = (name: string) => aPerson(name, browser, site.url, clock)
+  olga = await called('Olga')
+  ivan = await called('Ivan')
+  sam = await called('Sam')
+  dora = withAddress(await called('Dora'), 'dora@team.example.org')
+})
+
+test.afterEach(async ({ browser }) => {
+  await Promise.all(browser.contexts().map((context) => context.close()))
+  await site?.remove()
+  clock?.remove()
+})
+
+test('a members-only evening runs from the invitation to the notes, and a stranger reads nothing', async () => {
+  await test.step('Olga starts a community for members only', startCommunity)
+  await test.step('she adds Ivan, and invites him to an event with a cover', invite)
+  await test.step('Ivan saves his seat without signing in, and signs in to propose a topic', saveSeat)
+  await test.step('Dora follows a link to the event, and joins by her domain', joinByDomain)
+  await test.step('Sam gets the same page, but no email', knock)
+  await test.step('Join opens the call, and the board after one sign-in', arrive)
+  await test.step('they discuss, and Olga publishes the notes', meet)
+  await test.step('Ivan reads them from his thank-you', readNotes)
+  await test.step('Sam tries every address that a member has read', tryEverything)
+  await test.step('Dora signs out in another tab, and her board leads to the sign-in', signOut)
+})
+
+function withAddress(person: Person, email: string): Person {
+  return { ...person, email, mail: (subject) => awaitMail(person.phone.request, email, subject) }
+}
+
+function watch(device: Page): void {
+  device.on('response', (answer) => {
+    const { pathname, search } = new URL(answer.url())
+    const kind = answer.request().resourceType()
+    if (answer.request().method() === 'GET') seen.add(pathname + search)
+
+    // The router's 401 is how a link to a page gets to the sign-in.
+    if (answer.status() >= 400 && !search.includes('_rsc')) failed.push(`${answer.status()} ${kind} ${pathname}`)
+  })
+}
+
+/** Signs in on the page that a link has led to, with the code from the newest email. */
+async function signIn({ email }: Person, device: Page): Promise<void> {
+  const codes = async () =>
+    (await mailsTo(device.request, email)).flatMap(({ text }) => /^ {4}(\d{6})$/m.exec(text)?.[1] ?? [])
+  const earlier = await codes()
+
+  await expectToRead(device, 'This site is for members only.')
+  await device.getByLabel('Email', { exact: true }).fill(email)
+  await press(device, 'Email me a link')
+
+  await expect.poll(async () => (await codes()).length).toBe(earlier.length + 1)
+  await device.getByLabel('Code').fill((await codes()).find((code) => !earlier.includes(code)) ?? '')
+  await press(device.getByRole('main'), 'Sign in')
+}
+
+async function startCommunity() {
+  const { laptop } = olga
+  await laptop.goto('/')
+  await press(laptop, 'Start your own community')
+  await laptop.getByLabel('Community name').fill('Platform Guild')
+  await laptop.getByLabel('Your name').fill(olga.name)
+  await laptop.getByRole('main').getByLabel('Your email').fill(olga.email)
+
+  await unfold(laptop, 'Who can see the site')
+  await laptop.getByLabel('Open to').selectOption('Members only')
+  await laptop.getByLabel('Email domains').fill('@Team.example.org')
+  await press(laptop, 'Start my community')
+  await expect(button(laptop, 'Create your first event')).toBeVisible()
+
+  for (const person of [olga, ivan, dora]) for (const device of [person.phone, person.laptop]) watch(device)
+}
+
+async function invite() {
+  const { laptop } = olga
+  await press(laptop, 'Create your first event')
+  await laptop.getByLabel('Title').fill(`${word} coffee`)
+  await laptop.getByLabel('Date').fill(secondThursdayOf('01'))
+  await laptop.getByLabel('Start', { exact: true }).fill('18:00')
+  await laptop.getByLabel('End', { exact: true }).fill('19:00')
+  await laptop.getByLabel('Format').selectOption('Online')
+  await laptop.getByRole('textbox', { name: 'Link to join' }).fill(callUrl)
+
+  const cover = sharp({ create: { width: 900, height: 600, channels: 3, background: '#a04020' } }).jpeg()
+  const file = { name: 'cover.jpg', mimeType: 'image/jpeg', buffer: await cover.toBuffer() }
+  await laptop.locator('input[name=cover]').setInputFiles(file)
+  await laptop.getByLabel('What the cover shows').fill('People around a table')
+  await press(laptop, 'Save draft')
+  await press(laptop, 'Publish')
+  await expectToRead(laptop, /^Published/)
+  const overview = laptop.url()
+
+  await laptop.goto('/organize/people/new')
+  await laptop.getByLabel('Their name').fill(ivan.name)
+  await laptop.getByLabel('Their email').fill(ivan.email)
+  await laptop.getByLabel('Yes, they agreed').check()
+  await press(laptop, 'Add them')
+  await expect(laptop).toHaveURL(/show=subscribers/)
+
+  await laptop.goto(overview)
+  await press(laptop, 'Invite 1 subscriber')
+  await press(laptop, 'Send to 1 subscriber')
+}
+
+async function saveSeat() {
+  const { phone } = ivan
+  const invitation = await ivan.mail(/invited/)
+  expect(invitation.html).not.toMatch(/\/pictures\/|\/covers\/(?!tables)/)
+
+  await pressInMail(phone, invitation, /^Save my seat/)
+  await press(phone, guestWords.saveSeat)
+  await expectSeatSaved(phone)
+
+  await pressInMail(phone, await ivan.mail(/seat is saved/), /^Propose a topic/)
+  await signIn(ivan, phone)
+  await expect(phone).toHaveURL(/\/board(#propose)?$/)
+  await propose(phone, topic)
+}
+
+async function joinByDomain() {
+  const { phone } = dora
+  const link = `${ivan.phone.url().replace(/\/board.*/, '')}?from=chat#rsvp`
+
+  await phone.goto(link)
+  await signIn(dora, phone)
+  await phone.getByLabel('Your name').fill(dora.name)
+  await phone.getByLabel('Code').fill(/^ {4}(\d{6})$/m.exec((await dora.mail(/./)).text)?.[1] ?? '')
+  await press(phone.getByRole('main'), 'Sign in')
+
+  await expect(phone).toHaveURL(link)
+  await press(phone.locator('#rsvp'), guestWords.saveSeat)
+  await dora.mail(/seat is saved/)
+}
+
+async function knock() {
+  await sam.phone.goto('/')
+  await sam.phone.getByLabel('Email', { exact: true }).fill(sam.email)
+  await press(sam.phone, 'Email me a link')
+  await expectToRead(sam.phone, 'Check your email')
+
+  const handled = `SELECT 1 FROM "OutgoingMail" WHERE recipient = $1 AND "droppedAt" IS NOT NULL`
+  await expect.poll(() => site.rows(handled, sam.email)).toHaveLength(1)
+  expect(await mailsTo(sam.phone.request, sam.email)).toEqual([])
+}
+
+async function arrive() {
+  const { laptop } = ivan
+  await clock.startDay(tonight('17:05'))
+  await pressInMail(laptop, await ivan.mail(/Starting soon/), /^Join/)
+  await expectToRead(laptop, 'The meeting isn’t open yet.')
+  await clock.skipTo(tonight('17:50'))
+
+  const [call] = await Promise.all([laptop.context().waitForEvent('page'), press(laptop, guestWords.join)])
+  await expect(call).toHaveURL(callUrl)
+  await call.close()
+
+  await signIn(ivan, laptop)
+  await expect(laptop).toHaveURL(/\/board$/)
+  await untilSaved(laptop, () => press(laptop, `Vote for ${topic}`))
+}
+
+async function meet() {
+  const board = ivan.laptop.url()
+  await clock.skipTo(tonight('18:01'))
+  for (const device of [olga.laptop, dora.phone]) await device.goto(board)
+  await olga.phone.goto(`${board}/screen`)
+  await signIn(olga, olga.phone)
+
+  await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
+  await press(olga.laptop, 'Start the discussion')
+  await ivan.laptop.getByLabel(`Add a note to ${topic}`).fill(note)
+  await press(ivan.laptop, 'Add')
+  await expectToRead(dora.phone, note)
+  await expectToRead(olga.phone, topic)
+
+  await choosePhase(olga.laptop, 'Closing round…')
+  await untilSaved(olga.laptop, () => press(olga.laptop, 'Start closing round'))
+  await press(olga.laptop, 'Edit notes')
+  await press(olga.laptop, 'Save and publish')
+  await expectToRead(olga.laptop, /^Published\./)
+}
+
+async function readNotes() {
+  await pressInMail(ivan.phone, await ivan.mail(/^Thanks for coming/), /notes/)
+
+  await expectToRead(ivan.phone, note)
+  expect(failed).toEqual([])
+}
+
+async function tryEverything() {
+  const addresses = [...seen].filter((address) => !/^\/(?:invitation|seat|j)\//.test(address))
+  expect(addresses.filter((address) => /^\/(?:pictures|notes|api\/boards)\//.test(address)).length).toBeGreaterThan(2)
+
+  for (const address of addresses) {
+    const answer = await sam.laptop.request.get(address)
+    const text = await answer.text()
+
+    // The sign-in repeats the address to return to, which has the word in lower case.
+    expect(text, address).not.toContain(word)
+    if (address.startsWith('/pictures/')) expect(answer.status(), address).toBe(401)
+  }
+}
+
+async function signOut() {
+  const { phone } = dora
+  const board = new URL(phone.url()).pathname
+
+  await phone.request.post('/api/sign-out', { data: {} })
+
+  await expect(phone).toHaveURL(`/sign-in?to=${encodeURIComponent(board)}`)
+}

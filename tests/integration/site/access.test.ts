@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { leaseMs } from '#lib/db/site-access'
+import { setUpCommunity } from '#lib/sample/community-setup'
+import { newCommunity } from '#lib/sample/schema'
+import { saveSiteSettings } from '#lib/site/commands'
+import { getMemberDomains, getSite } from '#lib/site/queries'
+import { siteSettings } from '#lib/site/schema'
+import { aMember, valued } from '#tests/support/factories'
+
+const form = { revision: 0, name: 'Tea Chat', timeZone: 'Europe/Berlin' }
+const domainsOf = (memberDomains: string) => siteSettings.safeParse({ ...form, memberDomains })
+
+it('closes the site, and answers only once every server’s memory has run out', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const began = performance.now()
+
+  valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, access: 'members', memberDomains: 'example.org' })))
+
+  expect(performance.now() - began).toBeGreaterThanOrEqual(leaseMs)
+  expect((await getSite(visitor)).access).toBe('members')
+  expect([await getMemberDomains(olga), await getMemberDomains(await aMember('Ana'))]).toEqual([['example.org'], []])
+})
+
+it('stays closed after a form that doesn’t have the fields, and opens only when asked to', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, access: 'members', memberDomains: 'example.org' })))
+
+  valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, revision: 1 })))
+  expect([(await getSite(visitor)).access, await getMemberDomains(olga)]).toEqual(['members', ['example.org']])
+
+  expect(siteSettings.safeParse({ ...form, access: '' }).success).toBe(false)
+  valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, revision: 2, access: 'public' })))
+  expect((await getSite(visitor)).access).toBe('public')
+})
+
+it.each([
+  ['', []],
+  [' Example.ORG ', ['example.org']],
+  ['@example.org; team.example.org,\nexample.org', ['example.org', 'team.example.org']],
+  ['münchen.example.org', ['xn--mnchen-3ya.example.org']],
+])('reads the domains %j', (typed, domains) => {
+  expect(domainsOf(typed).data?.memberDomains).toEqual(domains)
+})
+
+it.each(['ana@example.org', 'https://example.org', '*.example.org', 'org', 'example.org.'])(
+  'refuses %j as a domain, and names it',
+  (typed) => {
+    expect(domainsOf(`example.org ${typed}`).error?.issues).toMatchObject([
+      { path: ['memberDomains'], message: expect.stringContaining(`“${typed}” isn’t a domain.`) },
+    ])
+  },
+)
+
+it('starts a community for members only', async () => {
+  const typed = { ...form, ownName: 'Olga', email: 'olga@example.org', access: 'members' }
+  const input = { ...newCommunity.parse(typed), logo: new Uint8Array() }
+
+  valued(await setUpCommunity(visitor, input, { local: true, userAgent: 'a test' }))
+
+  expect((await getSite(visitor)).access).toBe('members')
+})
