@@ -5,8 +5,10 @@ import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
+import { withoutPictures } from '#lib/markdown/without-pictures'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { accentShades, type Shades } from '#lib/site/rules-accent-color'
+import { isMembersOnly, type SiteAccess } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { directionOf, hasRightToLeft } from '#lib/unicode'
 import type { MailPicture, RenderedMail } from './payload-and-template-types.ts'
@@ -46,7 +48,13 @@ export type MailBlock =
   | { picture: MailPicture; link: MailLink }
 
 /** The community that an email comes from. `contactEmail` is the Reply-To; without it, replies may go unread. */
-export type MailSender = { name: string; contactEmail: string | null; accent?: string | null; mailLogo?: string | null }
+export type MailSender = {
+  name: string
+  contactEmail: string | null
+  accent?: string | null
+  mailLogo?: string | null
+  access?: SiteAccess
+}
 
 export const organizerFooter = () => t('You got this email because you’re an organizer.')
 
@@ -227,6 +235,24 @@ function previewTextOf(blocks: readonly MailBlock[]): string {
   return ''
 }
 
+/** A block without the pictures that a mail program would load from the site. Embedded ones stay. */
+function withoutSitePictures(block: MailBlock): MailBlock {
+  if ('title' in block) return { ...block, cover: undefined }
+  if ('profiles' in block)
+    return { ...block, profiles: block.profiles.map((each) => ({ ...each, picture: undefined })) }
+  if ('markdown' in block) return { ...block, markdown: withoutPictures(block.markdown) }
+
+  return block
+}
+
+/** The blocks that this community's emails can have. */
+function blocksFor({ contactEmail, access = 'public' }: MailSender, all: readonly MailBlock[]): readonly MailBlock[] {
+  const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
+
+  // A site for members only shows pictures only with a session, which mail programs don't have.
+  return isMembersOnly({ access }) ? blocks.map(withoutSitePictures) : blocks
+}
+
 const darkStyles = (color: string) =>
   `@media (prefers-color-scheme:dark){.page{background:#0c1428!important}.paper{background:#131e3a!important}.card{border-color:#303d57!important}.news{background:#3d2f10!important}.ink,.ink h1{color:#eef2fa!important}.muted{color:#aab4c8!important}.link{color:${color}!important}}`
 
@@ -242,7 +268,7 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
   const shades = accentShades(accent)
   // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
-  const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
+  const blocks = blocksFor(from, all)
   const footer = footerOf(blocks, why, contactEmail)
   const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer.join('\n')}\n`
   const rows = [

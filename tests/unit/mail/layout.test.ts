@@ -123,3 +123,11 @@ it('keeps the word order of a right-to-left title', () => {
 it("builds the Message-ID from the row's id and our host", () => {
   expect(messageIdOf('an-id')).toBe('<an-id@meet.example.org>')
 })
+
+it('names a speaker without their picture on a site for members only', () => {
+  const profiles = [{ name: 'Ada', picture: 'https://example.org/pictures/1?size=mail' }]
+  const { html } = renderMail('A subject', { ...from, access: 'members' }, [{ heading: 'With', profiles }], why)
+
+  expect(html).toContain('Ada')
+  expect(html).not.toContain('/pictures/')
+})
