@@ -13,7 +13,7 @@ import { type EventPageView, type EventView, eventDescriptionExcerptOf, isPast }
 import type { TopicPage } from '#lib/notes/topics/view'
 import { excerptOf, type NotesView, topicTitlesOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import type { SiteView } from '#lib/site/view'
+import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 // The words and the picture that a chat shows for a link. Chats keep a picture by its address, so the address has a
@@ -25,7 +25,7 @@ type LinkPreview = Pick<Metadata, 'description' | 'openGraph' | 'twitter'>
 export function siteLinkPreviewOf(site: SiteView): LinkPreview {
   const url = paths.undatedPicture(versionOf(sitePreviewContent(site, null), null))
 
-  return { description: site.tagline, ...linkPreviewMetadata(site.name, { url, alt: siteAltOf(site) }) }
+  return { description: site.tagline, ...previewTagsOf(site, { url, alt: siteAltOf(site) }) }
 }
 
 /** For a page that announces the next event. `about` describes the page. */
@@ -33,7 +33,7 @@ export function nextEventLinkPreviewOf(site: SiteView, next: EventView | null, a
   const url = paths.picture(versionOf(sitePreviewContent(site, next), next))
   const when = next && t('Next: {day}', { day: eventTimeOf(next, site) })
 
-  return { description: joined(when, about), ...linkPreviewMetadata(site.name, { url, alt: siteAltOf(site) }) }
+  return { description: joined(when, about), ...previewTagsOf(site, { url, alt: siteAltOf(site) }) }
 }
 
 export function eventLinkPreviewOf(site: SiteView, event: EventPageView): LinkPreview {
@@ -46,7 +46,7 @@ export function eventLinkPreviewOf(site: SiteView, event: EventPageView): LinkPr
   const canceled = event.status === 'cancelled' ? t('Canceled') : null
   const description = joined(canceled, eventTimeOf(event, site), eventDescriptionExcerptOf(event, 160))
 
-  return { description, ...linkPreviewMetadata(site.name, { url, alt }) }
+  return { description, ...previewTagsOf(site, { url, alt }) }
 }
 
 export function notesLinkPreviewOf(site: SiteView, event: EventView, notes: NotesView): LinkPreview {
@@ -58,7 +58,7 @@ export function notesLinkPreviewOf(site: SiteView, event: EventView, notes: Note
     : t('Notes from {title}: the date, and its cover', { title: event.title })
 
   const day = formatDate(new Date(event.startsAt), event.timeZone)
-  return { description: joined(day, excerptOf(notes.tree, 160)), ...linkPreviewMetadata(site.name, { url, alt }) }
+  return { description: joined(day, excerptOf(notes.tree, 160)), ...previewTagsOf(site, { url, alt }) }
 }
 
 /** A topic has the picture of its notes. Its page doesn't read all of those, so the version is of their day and title. */
@@ -69,7 +69,12 @@ export function topicLinkPreviewOf(site: SiteView, { event, day, tree }: TopicPa
   const about = excerptOf(tree, 160) || t('A topic of {title}.', { title: event.title })
   const description = joined(formatDate(new Date(day), 'UTC'), about)
 
-  return { description, ...linkPreviewMetadata(site.name, { url, alt }) }
+  return { description, ...previewTagsOf(site, { url, alt }) }
+}
+
+/** A site for members only has no previews: chats can't sign in. */
+function previewTagsOf(site: SiteView, picture: { url: string; alt: string }): LinkPreview {
+  return isMembersOnly(site) ? {} : linkPreviewMetadata(site.name, picture)
 }
 
 /** Changes with what a picture says and with its cover. Seats are left out, or each RSVP would make a new address. */

@@ -3,6 +3,7 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { formatWithOffset, localDateOf } from '#lib/dates'
 import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { comma } from '#lib/unicode'
 
 // Not translated in this file: the vocabulary of schema.org.
@@ -20,10 +21,12 @@ function splitVenueNameAndAddress(place: string): { name: string; address?: stri
   return { name, ...(address && { address }) }
 }
 
-type Props = { event: EventPageView; url: string; community: string }
+type Props = { event: EventPageView; url: string; site: Pick<SiteView, 'name' | 'access'> }
 
-/** Structured data about the event for search engines (schema.org Event). */
-export function EventJsonLd({ event, url, community }: Props): ReactNode {
+/** Structured data about the event for search engines (schema.org Event). They can't read a site for members only. */
+export function EventJsonLd({ event, url, site }: Props): ReactNode {
+  if (isMembersOnly(site)) return null
+
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
   const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
@@ -49,7 +52,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     eventAttendanceMode: attendanceModes[event.mode],
     location: [...place, ...online],
     url,
-    organizer: { '@type': 'Organization', name: community },
+    organizer: { '@type': 'Organization', name: site.name },
     ...(contributor.length > 0 && { contributor }),
     isAccessibleForFree: true,
   }

@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { isSiteClosed } from '#lib/db/site-access'
 import { env } from '#lib/env'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -13,6 +14,11 @@ export type { SiteView } from './view.ts'
 
 export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? defaultSite
+}
+
+/** For a route that needs no other setting: a server remembers this one, so it takes no statement. */
+export async function getIsMembersOnly(_actor: Actor): Promise<boolean> {
+  return isSiteClosed()
 }
 
 /** Whether the site shows the sample community. Only in local mode: a sample restored in production counts as real. */

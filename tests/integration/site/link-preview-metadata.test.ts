@@ -49,3 +49,15 @@ it('begins the words with a cancellation and the time', async () => {
   expect(nextEventLinkPreviewOf(site, null, 'Tea.').description).toBe('Tea.')
   expect(siteLinkPreviewOf(site).description).toBe('We talk.')
 })
+
+it('has no preview on a site for members only', async () => {
+  const event = await anEventPage()
+  const forMembers = { ...site, access: 'members' } as const
+  const previews = [
+    siteLinkPreviewOf(forMembers),
+    eventLinkPreviewOf(forMembers, event),
+    nextEventLinkPreviewOf(forMembers, event, 'Tea.'),
+  ]
+
+  for (const preview of previews) expect(Object.keys(preview)).toEqual(['description'])
+})

@@ -22,7 +22,7 @@ const event = {
 
 function dataOf(change: Partial<EventPageView> = {}): Record<string, unknown> {
   const html = renderToStaticMarkup(
-    createElement(EventJsonLd, { event: { ...event, ...change }, url, community: 'Coffee' }),
+    createElement(EventJsonLd, { event: { ...event, ...change }, url, site: { name: 'Coffee', access: 'public' } }),
   )
   return JSON.parse(html.replace(/^<script[^>]*>|<\/script>$/g, '')) as Record<string, unknown>
 }
@@ -55,4 +55,10 @@ it.each([
   ['Hauptstraße 5, 10115 Berlin', { name: 'Hauptstraße 5', address: 'Hauptstraße 5, 10115 Berlin' }],
 ])('tells the name from the address in “%s”', (place, parts) => {
   expect(dataOf({ place }).location).toEqual([{ '@type': 'Place', ...parts }])
+})
+
+it('says nothing on a site for members only', () => {
+  const site = { name: 'Coffee', access: 'members' } as const
+
+  expect(renderToStaticMarkup(createElement(EventJsonLd, { event, url, site }))).toBe('')
 })

@@ -66,7 +66,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       {preview ? (
         <DraftEventPreviewNotice event={preview} past={past} publish={publishDraft} />
       ) : (
-        <EventJsonLd event={event} url={env().siteUrl + paths.event(event.slug)} community={site.name} />
+        <EventJsonLd event={event} url={env().siteUrl + paths.event(event.slug)} site={site} />
       )}
       <EventPageLayout
         event={event}

@@ -65,7 +65,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         </Notice>
       ) : null}
       {notesReplaceEventPage(event, new Date()) ? (
-        <EventJsonLd event={event} url={env().siteUrl + path} community={page.site.name} />
+        <EventJsonLd event={event} url={env().siteUrl + path} site={page.site} />
       ) : null}
 
       <div className="notes-page">
