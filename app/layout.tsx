@@ -10,14 +10,16 @@ import { QuickSearch } from '#components/search/quick-search.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
 import { Prefetching } from '#components/ui/prefetch/prefetching.tsx'
+import { SiteAccessProvider } from '#components/ui/site-access.tsx'
 import { env } from '#lib/env'
-import { currentTheme, renewCurrentSessionCookie } from '#lib/http/current-request'
+import { currentActor, currentTheme, renewCurrentSessionCookie } from '#lib/http/current-request'
 import { requireRequestContext } from '#lib/http/request-context'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
 import { accentCssVariablesOf } from '#lib/site/rules-accent-color'
+import { isMembersOnly } from '#lib/site/view'
 import { defaultSite } from '#lib/site/view-default-site'
 import { loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
@@ -71,7 +73,11 @@ export default async function RootLayout({ children }: { children: ReactNode }):
   await connection()
   const theme = await currentTheme()
   // Fall back to the default settings, because the error page must render even if the database is down.
-  const { hourCycle, accent } = await currentSite().catch(() => defaultSite)
+  const site = await currentSite().catch(() => defaultSite)
+  const { hourCycle, accent } = site
+  const membersOnly = isMembersOnly(site)
+  const maySearch = !membersOnly || (await currentActor()).kind === 'member'
+
   return (
     <html
       lang={siteLanguage()}
@@ -80,9 +86,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
       {...(theme !== 'system' && { 'data-theme': theme })}
     >
       <head>
-        <link rel="alternate" type="application/atom+xml" title={t('Events and notes')} href={paths.atomFeed()} />
-        <link rel="alternate" type="application/feed+json" title={t('Events and notes')} href={paths.jsonFeed()} />
-        <link rel="alternate" type="text/calendar" title={t('Events')} href={paths.calendar()} />
+        {membersOnly ? null : <FeedLinks />}
         <TimeZoneScript nonce={requireRequestContext().nonce} />
         <FullWidthInputScript nonce={requireRequestContext().nonce} />
       </head>
@@ -91,10 +95,22 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <Prefetching />
         <Translations language={siteLanguage()} version={loadCatalog(siteLanguage())?.version}>
           <SkipLink />
-          <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
-          <QuickSearch />
+          <SiteAccessProvider membersOnly={membersOnly}>
+            <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
+          </SiteAccessProvider>
+          {maySearch ? <QuickSearch /> : null}
         </Translations>
       </body>
     </html>
+  )
+}
+
+function FeedLinks(): ReactNode {
+  return (
+    <>
+      <link rel="alternate" type="application/atom+xml" title={t('Events and notes')} href={paths.atomFeed()} />
+      <link rel="alternate" type="application/feed+json" title={t('Events and notes')} href={paths.jsonFeed()} />
+      <link rel="alternate" type="text/calendar" title={t('Events')} href={paths.calendar()} />
+    </>
   )
 }

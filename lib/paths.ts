@@ -117,6 +117,7 @@ export const paths = {
   ) => `/get-involved/${encodePart(kind)}${queryString({ side: side === 'learn' ? side : '', ...params })}`,
   offer: (token: string) => `/offer/${encodePart(token)}`,
   subscribe: (said?: 'sent') => (said ? `/subscribe?said=${said}` : '/subscribe'),
+  invitationSettings: () => '/settings#invitations',
   subscribeLink: (token: string) => `/subscribe/${encodePart(token)}`,
   askForNotes: (slug: string, said?: 'sent') =>
     `/events/${encodePart(slug)}/board${said ? `?said=${said}` : ''}#email-notes`,

@@ -17,6 +17,8 @@ import { currentActor } from '#lib/http/current-request'
 import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { getTopicCount } from '#lib/notes/feedback/turnout'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 type Props = { event: ManagedEvent; loadedView?: EventPageView; children: ReactNode }
@@ -77,7 +79,12 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
           ) : past || event.boardIsClosed ? (
             next
           ) : (
-            <InviteSubscribersPrompt timeZone={event.timeZone} eventId={event.id} announcement={announcement}>
+            <InviteSubscribersPrompt
+              timeZone={event.timeZone}
+              eventId={event.id}
+              announcement={announcement}
+              membersOnly={isMembersOnly(await currentSite())}
+            >
               {next}
             </InviteSubscribersPrompt>
           )}

@@ -154,7 +154,7 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
         <Checkbox
           name="draft"
           label={t('Import events, notes, and pages as drafts')}
-          hint={t('Otherwise they’re public at once, unless their file says it’s private. We send no email.')}
+          hint={t('Otherwise they’re published at once, unless their file says it’s private. We send no email.')}
           checked={options.draft ?? false}
           onChange={({ target }) => onChange({ draft: target.checked })}
         />

@@ -15,9 +15,10 @@ type Props = {
   theme: ThemeName
   /** Whether a member is signed in. Members get a link to their settings instead of the subscribe form. */
   member: boolean
+  membersOnly: boolean
 }
 
-export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props): ReactNode {
+export function SiteFooter({ name, logoUrl, contactEmail, theme, member, membersOnly }: Props): ReactNode {
   return (
     <footer className="site-footer">
       <div className="frame grid gap-x-16 gap-y-8 py-10 md:grid-cols-[minmax(0,1fr)_auto]">
@@ -28,7 +29,7 @@ export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props
               {name}
             </p>
           </div>
-          {member ? null : (
+          {member || membersOnly ? null : (
             <div className="footer-invite">
               <SubscribeForm source="footer" />
             </div>
@@ -36,31 +37,20 @@ export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props
         </div>
         <div className="grid content-start justify-items-start gap-6">
           <ul className="footer-links grid grid-cols-2 gap-x-5 gap-y-2.5 wrap-anywhere md:max-w-96">
-            <li>
-              <TextLink href={paths.howItGoes()}>{t('How it works')}</TextLink>
-            </li>
-            <li>
-              <TextLink href={paths.allNotes()}>{t('Notes from past events')}</TextLink>
-            </li>
-            <li>
-              <TextLink href={paths.getInvolved()}>{t('Get involved')}</TextLink>
-            </li>
-            {member ? (
-              <li>
-                <TextLink href={`${paths.settings()}#invitations`}>{t('Invitations to future events')}</TextLink>
-              </li>
-            ) : null}
+            {member || !membersOnly ? <CommunityLinks member={member} /> : null}
             <li>
               <TextLink href={paths.conduct()}>{t('Code of conduct')}</TextLink>
             </li>
             <li>
               <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </li>
-            <li>
-              <a href={paths.atomFeed()} className="text-link">
-                {t('RSS feed')}
-              </a>
-            </li>
+            {membersOnly ? null : (
+              <li>
+                <a href={paths.atomFeed()} className="text-link">
+                  {t('RSS feed')}
+                </a>
+              </li>
+            )}
             {contactEmail ? (
               <li className="col-span-2 text-muted">
                 <ObfuscatedEmailAddress {...splitEmailAddress(contactEmail)} />
@@ -71,5 +61,26 @@ export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props
         </div>
       </div>
     </footer>
+  )
+}
+
+function CommunityLinks({ member }: { member: boolean }): ReactNode {
+  return (
+    <>
+      <li>
+        <TextLink href={paths.howItGoes()}>{t('How it works')}</TextLink>
+      </li>
+      <li>
+        <TextLink href={paths.allNotes()}>{t('Notes from past events')}</TextLink>
+      </li>
+      <li>
+        <TextLink href={paths.getInvolved()}>{t('Get involved')}</TextLink>
+      </li>
+      {member ? (
+        <li>
+          <TextLink href={paths.invitationSettings()}>{t('Invitations to future events')}</TextLink>
+        </li>
+      ) : null}
+    </>
   )
 }

@@ -33,51 +33,70 @@ type Props = { name: string; logoUrl: string | null; person: HeaderPerson | null
 /** The site’s name and menu. Below 1024 pixels, the menu opens as an overlay, also without JavaScript. */
 export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   return (
-    <header className="site-header">
-      <div className="frame flex min-h-15 items-center justify-between gap-1 py-2 sm:min-h-18 sm:gap-3 lg:gap-8">
-        <SiteLogoAndName name={name} logoUrl={logoUrl} />
-        <nav aria-label={t('Site')} className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
+    <HeaderBar name={name} logoUrl={logoUrl}>
+      <nav aria-label={t('Site')} className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
+        {pages().map(({ label, href }) => (
+          <NavLink key={href} href={href}>
+            {label}
+          </NavLink>
+        ))}
+        {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
+        <SearchLink className="min-w-6" />
+        <AccountMenuOrSignIn person={person} />
+      </nav>
+      <SearchLink className="ms-auto min-w-11 shrink-0 lg:hidden" />
+      <details className="menu shrink-0 lg:hidden">
+        <summary className="button button-secondary min-h-11 px-4">
+          <span className="max-[26rem]:hidden">
+            <Icon of={Menu} />
+          </span>
+          {t('Menu')}
+        </summary>
+        <nav aria-label={t('Site')} className="menu-sheet">
           {pages().map(({ label, href }) => (
             <NavLink key={href} href={href}>
               {label}
             </NavLink>
           ))}
           {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
-          <SearchLink className="min-w-6" />
-          <AccountMenuOrSignIn person={person} />
+          {person ? (
+            <>
+              <NavLink href={paths.settings()}>{t('Settings')}</NavLink>
+              <ForgetBrowserForm action={paths.api.signOut()}>
+                <button type="submit" className="nav-link w-full cursor-pointer text-start">
+                  {tRich('Sign out<hidden> of {name}</hidden>', {
+                    hidden: <span className="sr-only" />,
+                    name: <bdi>{person.name}</bdi>,
+                  })}
+                </button>
+              </ForgetBrowserForm>
+            </>
+          ) : (
+            <NavLink href={paths.signIn()}>{t('Sign in')}</NavLink>
+          )}
         </nav>
-        <SearchLink className="ms-auto min-w-11 shrink-0 lg:hidden" />
-        <details className="menu shrink-0 lg:hidden">
-          <summary className="button button-secondary min-h-11 px-4">
-            <span className="max-[26rem]:hidden">
-              <Icon of={Menu} />
-            </span>
-            {t('Menu')}
-          </summary>
-          <nav aria-label={t('Site')} className="menu-sheet">
-            {pages().map(({ label, href }) => (
-              <NavLink key={href} href={href}>
-                {label}
-              </NavLink>
-            ))}
-            {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
-            {person ? (
-              <>
-                <NavLink href={paths.settings()}>{t('Settings')}</NavLink>
-                <ForgetBrowserForm action={paths.api.signOut()}>
-                  <button type="submit" className="nav-link w-full cursor-pointer text-start">
-                    {tRich('Sign out<hidden> of {name}</hidden>', {
-                      hidden: <span className="sr-only" />,
-                      name: <bdi>{person.name}</bdi>,
-                    })}
-                  </button>
-                </ForgetBrowserForm>
-              </>
-            ) : (
-              <NavLink href={paths.signIn()}>{t('Sign in')}</NavLink>
-            )}
-          </nav>
-        </details>
+      </details>
+    </HeaderBar>
+  )
+}
+
+/** The header for a visitor of a site for members only, who can open none of the menu's pages. */
+export function SignInHeader({ name, logoUrl }: Omit<Props, 'person'>): ReactNode {
+  return (
+    <HeaderBar name={name} logoUrl={logoUrl}>
+      <nav aria-label={t('Site')} className="shrink-0">
+        <AccountMenuOrSignIn person={null} />
+      </nav>
+    </HeaderBar>
+  )
+}
+
+function HeaderBar({ name, logoUrl, children }: Omit<Props, 'person'> & { children: ReactNode }): ReactNode {
+  return (
+    <header className="site-header">
+      <div className="frame flex min-h-15 items-center justify-between gap-1 py-2 sm:min-h-18 sm:gap-3 lg:gap-8">
+        <SiteLogoAndName name={name} logoUrl={logoUrl} />
+        {children}
       </div>
     </header>
   )

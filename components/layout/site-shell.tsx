@@ -2,13 +2,14 @@ import type { ReactNode } from 'react'
 import { Toaster } from '#components/ui/toaster.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
+import { isMembersOnly, type SiteAccess } from '#lib/site/view'
 import { SiteFooter } from './site-footer.tsx'
-import { SiteHeader } from './site-header.tsx'
+import { SignInHeader, SiteHeader } from './site-header.tsx'
 import type { ThemeName } from './theme-switch.tsx'
 
 type Props = {
   actor: Actor
-  site: { name: string; contactEmail: string | null; logoVersion: number | null }
+  site: { name: string; contactEmail: string | null; logoVersion: number | null; access: SiteAccess }
   theme: ThemeName
   children: ReactNode
 }
@@ -16,9 +17,15 @@ type Props = {
 export function SiteShell({ actor, site, theme, children }: Props): ReactNode {
   const person = actor.kind === 'member' ? { name: actor.name, organizer: actor.role === 'organizer' } : null
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
+  const membersOnly = isMembersOnly(site)
+
   return (
     <>
-      <SiteHeader name={site.name} logoUrl={logoUrl} person={person} />
+      {membersOnly && !person ? (
+        <SignInHeader name={site.name} logoUrl={logoUrl} />
+      ) : (
+        <SiteHeader name={site.name} logoUrl={logoUrl} person={person} />
+      )}
       {children}
       <Toaster />
       <SiteFooter
@@ -27,6 +34,7 @@ export function SiteShell({ actor, site, theme, children }: Props): ReactNode {
         contactEmail={site.contactEmail}
         theme={theme}
         member={person !== null}
+        membersOnly={membersOnly}
       />
     </>
   )

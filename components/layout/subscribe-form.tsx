@@ -50,7 +50,7 @@ type Props = {
 export function SubscribePrompt({ subscribed, source }: Props): ReactNode {
   if (subscribed === null) return <SubscribeForm source={source} />
   return subscribed ? null : (
-    <ButtonLink href={`${paths.settings()}#invitations`} variant="secondary">
+    <ButtonLink href={paths.invitationSettings()} variant="secondary">
       {t('Invite me to future events')}
     </ButtonLink>
   )

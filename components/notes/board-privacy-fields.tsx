@@ -2,8 +2,13 @@
 
 import { type ReactNode, useState } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-settings-checkboxes.ts'
+import {
+  chathamHouseCheckbox,
+  notesHiddenCheckbox,
+  notesHiddenHintOf,
+} from '#components/site/board-settings-checkboxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { t } from '#lib/translation/t'
 import { useFormData } from './use-form-data.ts'
@@ -12,6 +17,7 @@ type Props = { scope: string; record: BoardPrivacyInfo; typed: FormValues; isPub
 
 /** Sets who can read the board's notes, and whether the Chatham House Rule applies. `typed` has the form's values. */
 export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPublish }: Props): ReactNode {
+  const membersOnly = useIsMembersOnly()
   const wasSubmitted = typed.chathamHouseWas !== undefined
   const initial = {
     notesHidden: wasSubmitted ? typed.notesHidden === 'on' : record.notesHidden || !isPublished,
@@ -33,12 +39,14 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
             scope={scope}
             {...notesHiddenCheckbox()}
             defaultChecked={initial.notesHidden}
-            hint={notesHiddenHint(record.notesHidden, willBeHidden, isPublished)}
+            hint={
+              willBeHidden ? hiddenNotesHint(record.notesHidden, isPublished, membersOnly) : openNotesHint(membersOnly)
+            }
           />
         </>
       ) : record.hasNotes ? (
         <p className="text-muted">
-          {record.notesHidden ? `${notesHiddenCheckbox().label}.` : notesHiddenHint(false, false, false)}
+          {record.notesHidden ? `${notesHiddenCheckbox().label}.` : openNotesHint(membersOnly)}
         </p>
       ) : null}
       {previousValueInput('chathamHouse')}
@@ -53,9 +61,16 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
   )
 }
 
-function notesHiddenHint(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
-  if (!willBeHidden) return t('Anyone can read the board’s notes, including what you edit out here.')
-  const hint = `${notesHiddenCheckbox().hint} ${t('Topics stay public.')}`
+function openNotesHint(membersOnly: boolean): string {
+  return membersOnly
+    ? t('All members can read the board’s notes, including what you edit out here.')
+    : t('Anyone can read the board’s notes, including what you edit out here.')
+}
+
+function hiddenNotesHint(isHidden: boolean, isPublished: boolean, membersOnly: boolean): string {
+  const topics = membersOnly ? t('All members still see the topics.') : t('Topics stay public.')
+  const hint = `${notesHiddenHintOf(membersOnly)} ${topics}`
+
   if (isHidden) return hint
   return `${hint} ${isPublished ? t('This applies once you save.') : t('This applies once you publish.')}`
 }

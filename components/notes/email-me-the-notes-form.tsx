@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
+import { OwnEmailField } from '#components/people/own-email-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -15,6 +16,7 @@ type Props = {
   slug: string
   /** The signed-in member's email address, to prefill the field. */
   email: string | undefined
+  membersOnly: boolean
   draft: Draft | null
   /** Whether the form was just submitted. */
   sent: boolean
@@ -24,7 +26,7 @@ type Props = {
 }
 
 /** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
-export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox }: Props): ReactNode {
+export function EmailMeTheNotesForm({ slug, email, membersOnly, draft, sent, sentTo, mailbox }: Props): ReactNode {
   const field = draftFieldOf(draft, scope)
 
   return (
@@ -36,15 +38,19 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
       ) : (
         <form method="post" action={paths.api.notesRequests(slug)} className="grid gap-3">
           <FormErrors failure={draft?.failure} scope={scope} />
-          <TextInput
-            {...field('email')}
-            type="email"
-            label={t('Your email address')}
-            placeholder={t('you@example.org')}
-            autoComplete="email"
-            required
-            defaultValue={draft?.values.email ?? email}
-          />
+          {membersOnly && email ? (
+            <OwnEmailField email={email} />
+          ) : (
+            <TextInput
+              {...field('email')}
+              type="email"
+              label={t('Your email address')}
+              placeholder={t('you@example.org')}
+              autoComplete="email"
+              required
+              defaultValue={draft?.values.email ?? email}
+            />
+          )}
           <Checkbox
             scope={scope}
             name="subscribe"

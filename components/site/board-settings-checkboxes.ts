@@ -2,15 +2,19 @@ import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
 export const notesHiddenCheckbox = perLanguage(
-  () =>
-    ({
-      name: 'notesHidden',
-      label: t('Only people who took part can read the board’s notes'),
-      hint: t(
-        'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
-      ),
-    }) as const,
+  () => ({ name: 'notesHidden', label: t('Only people who took part can read the board’s notes') }) as const,
 )
+
+/** Who counts as having taken part. */
+export function notesHiddenHintOf(membersOnly: boolean): string {
+  return membersOnly
+    ? t(
+        'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, any member can.',
+      )
+    : t(
+        'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
+      )
+}
 
 export const chathamHouseCheckbox = perLanguage(
   () =>

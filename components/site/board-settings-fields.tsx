@@ -1,9 +1,10 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { perLanguage } from '#lib/language'
 import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { boardCheckboxes } from './board-settings-checkboxes.ts'
+import { boardCheckboxes, notesHiddenHintOf } from './board-settings-checkboxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 
@@ -16,10 +17,20 @@ export const admissionLabels = perLanguage(
   }),
 )
 
+/** The choices of who can join a board, as values with labels. No choice admits someone whom the site doesn't. */
+export function useAdmissionOptions(): [string, string][] {
+  const forMembers = useIsMembersOnly() && { guests: t('Any member'), code: t('Members with the code or an RSVP') }
+
+  return Object.entries({ ...admissionLabels(), ...forMembers })
+}
+
 type Props = { field: FieldOf; values: Readonly<Record<string, string>> }
 
 /** Fields for a board's settings. Most moderators need only the first three. `values` are strings, as in form data. */
 export function BoardSettingsFields({ field, values }: Props): ReactNode {
+  const admissionOptions = useAdmissionOptions()
+  const notesHiddenHint = notesHiddenHintOf(useIsMembersOnly())
+
   const input = (name: string) => ({ ...field(name), defaultValue: values[name] })
   const box = (name: string): Omit<ComponentProps<typeof Checkbox>, 'label'> => {
     const { defaultValue: _, ...rest } = field(name)
@@ -47,7 +58,7 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
         <summary>{t('More options')}</summary>
         <div className="grid gap-4 pt-3">
           <Select key={values.admission} {...input('admission')} label={t('Who can join')}>
-            {Object.entries(admissionLabels()).map(([value, words]) => (
+            {admissionOptions.map(([value, words]) => (
               <option key={value} value={value}>
                 {words}
               </option>
@@ -61,7 +72,12 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
             hint={t('They stay open until the moderator decides.')}
           />
           {boardCheckboxes().map(({ name, ...words }) => (
-            <Checkbox key={`${name} ${values[name]}`} {...box(name)} {...words} />
+            <Checkbox
+              key={`${name} ${values[name]}`}
+              {...box(name)}
+              {...words}
+              {...(name === 'notesHidden' && { hint: notesHiddenHint })}
+            />
           ))}
         </div>
       </details>

@@ -28,3 +28,8 @@ export function inheritedPrivacyText({ chathamHouse, notesHidden }: Privacy): st
     ? t('The copy keeps private notes on the board. You can change that in its board’s settings.')
     : null
 }
+
+/** The summary of settings that limit no one. */
+export function openToAllText(membersOnly: boolean): string {
+  return membersOnly ? t('Open to all members') : t('Open to everyone')
+}

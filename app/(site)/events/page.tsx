@@ -26,7 +26,9 @@ import { currentActor, currentCookies } from '#lib/http/current-request'
 import { getLatestMeetings } from '#lib/notes/queries-list'
 import { meetingsPerPage } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
+import { subscribePathOf } from '#lib/people/subscriptions/view'
 import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 
@@ -64,18 +66,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
       {next ? <CoverTint event={next} /> : null}
       <header className="relative mb-4 sm:mb-6">
         <h1 className="heading-tight text-display">{t('Events')}</h1>
-        <details className="max-[22rem]:mt-2">
-          <summary
-            className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0 min-[22rem]:absolute sm:top-2`}
-          >
-            {t('Add all to my calendar')}
-          </summary>
-          <Card className="mt-5">
-            <CalendarSubscription links={calendarSubscribeLinks(env().siteUrl + paths.calendar(), site.name)}>
-              {t('New events and changes show up in your calendar by themselves.')}
-            </CalendarSubscription>
-          </Card>
-        </details>
+        {isMembersOnly(site) ? null : <PublicCalendar name={site.name} />}
       </header>
       {next && gathering ? (
         <NextEvent event={next} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
@@ -89,7 +80,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </NextEvent>
       ) : isFirstPage ? (
         <NoNextEvent>
-          <ButtonLink href={paths.subscribe()}>{t('Invite me to future events')}</ButtonLink>
+          <ButtonLink href={subscribePathOf(site)}>{t('Invite me to future events')}</ButtonLink>
         </NoNextEvent>
       ) : null}
       {later.length > 0 ? (
@@ -104,6 +95,23 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
       ) : null}
       <PastEventsSection meetings={past} />
     </Page>
+  )
+}
+
+function PublicCalendar({ name }: { name: string }): ReactNode {
+  return (
+    <details className="max-[22rem]:mt-2">
+      <summary
+        className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0 min-[22rem]:absolute sm:top-2`}
+      >
+        {t('Add all to my calendar')}
+      </summary>
+      <Card className="mt-5">
+        <CalendarSubscription links={calendarSubscribeLinks(env().siteUrl + paths.calendar(), name)}>
+          {t('New events and changes show up in your calendar by themselves.')}
+        </CalendarSubscription>
+      </Card>
+    </details>
   )
 }
 

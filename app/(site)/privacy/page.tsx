@@ -19,6 +19,7 @@ import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { joinWithOr } from '#lib/wording'
 
@@ -47,11 +48,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       />
       <Section title={t('What others can see')}>
         <Prose>
-          <p>
-            {t(
-              'Anyone can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. A board’s own notes are public too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
-            )}
-          </p>
+          {isMembersOnly(site) ? <WhatMembersSee /> : <WhatAnyoneSees />}
           <ul>
             <li>
               {t(
@@ -69,11 +66,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
               )}
             </li>
           </ul>
-          <p>
-            {t(
-              'The links in your emails and calendar entries are personal. Whoever has one can take part in that event as you, and sees your name, your votes while the board is open, and the board’s notes. The link to your RSVP also shows your email address and your answers. No link shows your rating, your comment, or what you wrote anonymously.',
-            )}
-          </p>
+          <p>{personalLinksText(site)}</p>
         </Prose>
       </Section>
       <Section title={t('What we delete automatically')}>
@@ -168,5 +161,43 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         {email ? <p className="mt-4">{tRich('Email {email}', { email })}</p> : null}
       </Section>
     </Page>
+  )
+}
+
+function WhatAnyoneSees(): ReactNode {
+  return (
+    <p>
+      {t(
+        'Anyone can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. A board’s own notes are public too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
+      )}
+    </p>
+  )
+}
+
+function WhatMembersSee(): ReactNode {
+  return (
+    <>
+      <p>
+        {t(
+          'This site is for members only. Without signing in, people see only its name, tagline, logo, contact address, and policies. The organizers decide who can join, and may admit everyone with an email address at certain domains.',
+        )}
+      </p>
+      <p>
+        {t(
+          'Members can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. They can read a board’s own notes too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
+        )}
+      </p>
+    </>
+  )
+}
+
+function personalLinksText(site: SiteView): string {
+  if (isMembersOnly(site))
+    return t(
+      'The links in your emails and calendar entries are personal, and work without signing in. Whoever has one sees the event and your name, and can answer or join the call as you. The link to your RSVP also shows your email address and your answers. No link shows your rating, your comment, or what you wrote anonymously.',
+    )
+
+  return t(
+    'The links in your emails and calendar entries are personal. Whoever has one can take part in that event as you, and sees your name, your votes while the board is open, and the board’s notes. The link to your RSVP also shows your email address and your answers. No link shows your rating, your comment, or what you wrote anonymously.',
   )
 }

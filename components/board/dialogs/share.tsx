@@ -14,8 +14,10 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { CopyLinkButton } from './copy-link-button.tsx'
 
@@ -26,14 +28,25 @@ const admissionTexts = perLanguage(() => ({
   rsvps: t('Only people with an RSVP can join.'),
 }))
 
+const admissionTextsForMembers = perLanguage(() => ({
+  ...admissionTexts(),
+  guests: admissionTexts().members,
+  code: t('Members with the code or an RSVP can join.'),
+}))
+
+function whoCanJoinText(admission: Admission, locked: boolean, membersOnly: boolean): string {
+  if (!locked) return (membersOnly ? admissionTextsForMembers() : admissionTexts())[admission]
+
+  return membersOnly
+    ? t('This board is locked, so no one new can join. Members can follow along.')
+    : t('This board is locked, so no one new can join. Anyone can follow along.')
+}
+
 /** The board's link, wall and QR code. Moderators also see the admission code and can lock the board. */
 export function ShareSheet(): ReactNode {
   const { joinAddress, mode } = useBoardEvent()
-  const whoCanJoin = useBoard(({ view }) =>
-    view.locked
-      ? t('This board is locked, so no one new can join. Anyone can follow along.')
-      : admissionTexts()[view.settings.admission],
-  )
+  const membersOnly = useIsMembersOnly()
+  const whoCanJoin = useBoard(({ view }) => whoCanJoinText(view.settings.admission, view.locked, membersOnly))
   const code = useBoard(({ me }) => me?.code)
   const moderator = useBoard(isModerator)
   // People at a table scan the code from this screen.

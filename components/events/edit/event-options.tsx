@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
 import { WantedRoleCountFields } from '#components/events/roles/wanted-role-count-fields.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
+import { openToAllText } from '#components/site/event-privacy-text.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
 import { withRowNumbers } from '#lib/events/rules-with'
@@ -24,6 +26,7 @@ type Props = { fields: EventFormFields; live: FormValues; photo: PictureView | n
 /** Collapsible sections whose summaries show the values being typed (`live`). The form must have the class `group/event`. */
 export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
+  const membersOnly = useIsMembersOnly()
   const deadline = live.rsvpHours ?? 'end'
   const questions = questionSlots.filter((slot) => live[`questionText${slot}`]?.trim()).length
   const withCount = withRowNumbers.filter(
@@ -104,7 +107,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
       </div>
       <CollapsibleFields
         title={t('RSVPs')}
-        summary={joinSummaryParts(rsvps, t('Open to everyone'))}
+        summary={joinSummaryParts(rsvps, openToAllText(membersOnly))}
         open={hasError('separateSeats', 'onlineSeats', 'rsvpHours', 'approves', 'plusOnes')}
       >
         <div className="group/pools hidden gap-5 group-has-[option[value=hybrid]:checked]/event:grid">

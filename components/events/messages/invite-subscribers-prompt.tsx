@@ -12,11 +12,12 @@ type Props = {
   timeZone: string
   /** The status of the invitation to subscribers. Null for people who cannot edit events. */
   announcement: AnnouncementState | null
+  membersOnly: boolean
   children: ReactNode
 }
 
 /** Prompts the organizer to invite subscribers. Once that is done, shows `children` and how many were emailed. */
-export function InviteSubscribersPrompt({ eventId, timeZone, announcement, children }: Props): ReactNode {
+export function InviteSubscribersPrompt({ eventId, timeZone, announcement, membersOnly, children }: Props): ReactNode {
   if (announcement?.state === 'open' && announcement.recipients > 0)
     return (
       <div className="grid justify-items-start gap-3">
@@ -46,9 +47,11 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
       {announcement ? (
         <p className="text-fine text-muted">
           {statusText}{' '}
-          <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">
-            {t('Post it on LinkedIn')}
-          </TextLink>
+          {membersOnly ? null : (
+            <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">
+              {t('Post it on LinkedIn')}
+            </TextLink>
+          )}
         </p>
       ) : null}
     </>

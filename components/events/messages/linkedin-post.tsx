@@ -8,6 +8,7 @@ import { t } from '#lib/translation/t'
 export function LinkedInPost({
   text,
   slug,
+  membersOnly,
   open = false,
   title = t('Post it on LinkedIn'),
   picture = `${paths.eventPicture(slug)}?for=linkedin`,
@@ -15,11 +16,15 @@ export function LinkedInPost({
 }: {
   text: string
   slug: string
+  /** Such a site has no preview pictures, and the post's readers couldn't follow its link. */
+  membersOnly: boolean
   open?: boolean
   title?: string
   picture?: string
   alt?: string
 }): ReactNode {
+  if (membersOnly) return null
+
   return (
     <details id="linkedin" className="fold mt-10" open={open}>
       <summary>{title}</summary>

@@ -21,12 +21,13 @@ type Props = {
   who: string
   /** The date and time that were typed before the last save. A draft doesn't store them, so the URL does. */
   later: { date?: unknown; time?: unknown }
+  membersOnly: boolean
   write: FormAction
   stop: FormAction
 }
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
-export function MessageEditor({ id, message, who, later, write, stop }: Props): ReactNode {
+export function MessageEditor({ id, message, who, later, membersOnly, write, stop }: Props): ReactNode {
   const { event, timeZone, state, saved, outcome, post } = message
   const ids = { id, eventId: event?.id ?? '' }
   return (
@@ -74,7 +75,7 @@ export function MessageEditor({ id, message, who, later, write, stop }: Props): 
           />
         </Section>
       ) : null}
-      {post && event ? <LinkedInPost text={post} slug={event.slug} /> : null}
+      {post && event ? <LinkedInPost text={post} slug={event.slug} membersOnly={membersOnly} /> : null}
     </>
   )
 }

@@ -8,8 +8,10 @@ import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { SelectField } from '#components/events/edit/select-field.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
+import { openToAllText } from '#components/site/event-privacy-text.ts'
 import type { Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
@@ -34,6 +36,7 @@ type Props = {
 
 /** The form for a series. The first submit previews the dates and other effects, and the second saves. */
 export function SeriesForm({ who, action, values, extras, zones, button }: Props): ReactNode {
+  const membersOnly = useIsMembersOnly()
   const fields = useForm(action, {
     scope,
     initial: { ...initialFormState, plan: null },
@@ -67,7 +70,7 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
           </CollapsibleFields>
           <CollapsibleFields
             title={t('Board privacy')}
-            summary={describeSeriesPrivacy(live) ? tIn('status', 'Set') : t('Open to everyone')}
+            summary={describeSeriesPrivacy(live) ? tIn('status', 'Set') : openToAllText(membersOnly)}
             open={fields.hasError(...privacyNames)}
           >
             <SeriesPrivacyFields fields={fields} />

@@ -3,12 +3,16 @@ import type { EventFormFields } from '#components/events/edit/event-form-state.t
 import { SelectField } from '#components/events/edit/select-field.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { chathamHouseCheckbox } from '#components/site/board-settings-checkboxes.ts'
-import { admissionLabels } from '#components/site/board-settings-fields.tsx'
+import { admissionLabels, useAdmissionOptions } from '#components/site/board-settings-fields.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 /** Selects instead of checkboxes, because an edit keeps a setting that it leaves out. */
 export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFields }): ReactNode {
+  const membersOnly = useIsMembersOnly()
+  const admissionOptions = useAdmissionOptions()
+
   return (
     <>
       <SelectField
@@ -24,11 +28,11 @@ export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFi
         {...field('notesHidden')}
         label={t('Who can read the board’s notes')}
         options={[
-          ['off', t('Everyone')],
+          ['off', membersOnly ? t('All members') : t('Everyone')],
           ['on', t('Only people who took part')],
         ]}
       />
-      <SelectField {...field('admission')} label={t('Who can join')} options={Object.entries(admissionLabels())} />
+      <SelectField {...field('admission')} label={t('Who can join')} options={admissionOptions} />
       <p className="field-hint">
         {t(
           'A new event gets your site’s settings where those are stricter. An event that has topics never gets less private.',

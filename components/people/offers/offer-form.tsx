@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { OwnEmailField } from '#components/people/own-email-field.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -18,10 +19,11 @@ type Props = {
   draft: Draft | null
   /** The signed-in member, whose email address needs no confirmation. */
   own: { name: string; email: string } | null
+  membersOnly: boolean
 }
 
 /** The form to offer help, a talk or a room. Works without JavaScript. */
-export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
+export function OfferForm({ kind, side, topic, draft, own, membersOnly }: Props): ReactNode {
   const { fields, button } = offerFormFor(kind, { side })
   // Ignore rejected input that came from the form for another kind of offer.
   const ownDraft = draft?.values.kind === kind ? draft : null
@@ -53,15 +55,19 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
         required
         defaultValue={ownDraft?.values.name ?? own?.name}
       />
-      <TextInput
-        {...fieldProps('email')}
-        type="email"
-        label={t('Email')}
-        hint={own ? undefined : t('So we can answer. We’ll email you a link to confirm.')}
-        autoComplete="email"
-        required
-        defaultValue={ownDraft?.values.email ?? own?.email}
-      />
+      {membersOnly && own ? (
+        <OwnEmailField email={own.email} />
+      ) : (
+        <TextInput
+          {...fieldProps('email')}
+          type="email"
+          label={t('Email')}
+          hint={own ? undefined : t('So we can answer. We’ll email you a link to confirm.')}
+          autoComplete="email"
+          required
+          defaultValue={ownDraft?.values.email ?? own?.email}
+        />
+      )}
       <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
         <SubmitButton>{button}</SubmitButton>
         <p className="max-w-[26rem] text-fine text-muted">

@@ -14,7 +14,7 @@ vi.mock('#components/layout/theme-switch.tsx', () => ({ ThemeSwitch: () => null 
 const site = { name: 'Tea Chat', contactEmail: null, theme: 'system', member: false, person: null } as const
 const parts = {
   header: (logoUrl: string | null) => createElement(SiteHeader, { ...site, logoUrl }),
-  footer: (logoUrl: string | null) => createElement(SiteFooter, { ...site, logoUrl }),
+  footer: (logoUrl: string | null) => createElement(SiteFooter, { ...site, logoUrl, membersOnly: false }),
 }
 
 it.each(Object.entries(parts))("the %s has the community's logo at its own width, or our cup", (_name, part) => {

@@ -11,6 +11,8 @@ import { env } from '#lib/env'
 import { currentActor, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import { isOfferKind, isTalkRequestForm, offerFormFor } from '#lib/people/offers/view-forms'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/get-involved/[kind]'>
@@ -46,6 +48,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
             topic={talkTopicFromSearchParam(asked.topic)}
             draft={draft}
             own={actor.kind === 'member' ? { name: actor.name, email: actor.email } : null}
+            membersOnly={isMembersOnly(await currentSite())}
           />
         </Card>
       )}

@@ -10,6 +10,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { getMessage } from '#lib/events/messages/queries'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 
@@ -41,6 +43,7 @@ export default async function SubscriberMessagePage({
         message={found.value}
         who={actor.id}
         later={await searchParams}
+        membersOnly={isMembersOnly(await currentSite())}
         write={write}
         stop={stop}
       />

@@ -11,6 +11,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { openToAllText } from '#components/site/event-privacy-text.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
@@ -20,6 +21,8 @@ import { seriesName } from '#lib/events/recurrence/rules-titles'
 import { getModeration } from '#lib/events/roles/queries'
 import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { end, publish, remove, restore, saveSeries, skip } from './actions.ts'
 
@@ -44,7 +47,8 @@ export default async function SeriesPage({
   const lead = pattern.until
     ? t('{rhythm}, until {day}.', { rhythm, day: formatDay(new Date(pattern.until), 'UTC') })
     : `${rhythm}.`
-  const settings = describeSeriesPrivacy(privacyToFormValues(series.privacy)) || t('Open to everyone')
+  const settings =
+    describeSeriesPrivacy(privacyToFormValues(series.privacy)) || openToAllText(isMembersOnly(await currentSite()))
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />

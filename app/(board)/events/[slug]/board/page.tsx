@@ -22,6 +22,7 @@ import { isNoteTaker } from '#lib/notes/queries-edit-permission'
 import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { missingBoardPage } from './missing-board.tsx'
 import '../../../../../components/board/board.css'
@@ -72,7 +73,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     writesNotes,
   }
   const { idea, all, said, draft } = await searchParams
-  const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
+  const [earlier, frequent, site, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
     getEarlierTopicsForLoadedBoard(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
@@ -82,7 +83,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     currentFormDraft('notes-request', draft),
     view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
   ])
-  const logoUrl = logoVersion === null ? null : paths.logo(logoVersion)
+  const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   const { slug, title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode } = event
   const meeting = { title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode }
   return (
@@ -104,6 +105,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
           <EmailMeTheNotesForm
             slug={slug}
             email={actor.kind === 'member' ? actor.email : undefined}
+            membersOnly={isMembersOnly(site)}
             draft={formDraft}
             sent={said === 'sent'}
             sentTo={said === 'sent' ? await currentSentForm('notes-request') : null}

@@ -20,6 +20,8 @@ import { getReminders } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback/feedback'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 import { remind } from './actions.ts'
@@ -95,7 +97,14 @@ export default async function MessagesPage({
           </ul>
         </Section>
       ) : null}
-      {post ? <LinkedInPost text={post} slug={event.slug} open={asked.post !== undefined} /> : null}
+      {post ? (
+        <LinkedInPost
+          text={post}
+          slug={event.slug}
+          membersOnly={isMembersOnly(await currentSite())}
+          open={asked.post !== undefined}
+        />
+      ) : null}
     </OrganizeEventLayout>
   )
 }

@@ -20,6 +20,8 @@ import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory } from '#lib/notes/editing/autosave-and-history'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { begin, writeNotes } from './actions.ts'
 
@@ -109,6 +111,7 @@ export default async function EditNotesPage({
         <LinkedInPost
           title={t('Post a recap on LinkedIn')}
           text={recap}
+          membersOnly={isMembersOnly(await currentSite())}
           slug={event.slug}
           // The revision in the URL stops browsers from showing a cached picture of older notes.
           picture={`${paths.notesPicture(event.slug)}?for=linkedin&v=${notes?.revision}`}

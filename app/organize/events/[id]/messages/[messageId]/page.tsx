@@ -8,6 +8,8 @@ import { getMessage } from '#lib/events/messages/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 
@@ -32,6 +34,7 @@ export default async function MessagePage({
         message={found.value}
         who={actor.id}
         later={await searchParams}
+        membersOnly={isMembersOnly(await currentSite())}
         write={write}
         stop={stop}
       />
