@@ -11,6 +11,15 @@ const requestTimeoutMs = 15_000
 /** HTTP statuses worth a retry: timeout, rate limit, database down, or a proxy that cannot reach the server. */
 const retryableStatuses = new Set([408, 425, 429, 502, 503, 504])
 
+/** Whether the site is for members only, and this browser has no session. */
+export const isMembersOnlyRefusal = ({ code }: Refusal): boolean => code === 'members-only'
+
+/** Finds that out with the cheapest request that needs a session there. False if the server can't be reached. */
+export async function fetchIsLockedOut(): Promise<boolean> {
+  const outcome = await awaitRequestOutcome(requestServerTime())
+  return !outcome.ok && isMembersOnlyRefusal(outcome.refusal)
+}
+
 /** Sends a command. A retry after a lost response is safe, because the command's id makes it idempotent. */
 export async function sendCommand(boardId: Id, command: BoardCommand): Promise<SendResult> {
   try {
@@ -33,8 +42,12 @@ export function joinBoard(
 }
 
 /** Makes this browser forget all its people, or `only` its guest or its seat on this board. */
-export function leaveBoard(boardId: Id, only?: 'guest' | 'seat'): Promise<Outcome> {
-  return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId) + (only ? `?only=${only}` : ''), {}))
+export async function leaveBoard(boardId: Id, only?: 'guest' | 'seat'): Promise<Outcome> {
+  const outcome = await awaitRequestOutcome(postJson(paths.api.boardLeave(boardId) + (only ? `?only=${only}` : ''), {}))
+  if (outcome.ok || only || !isMembersOnlyRefusal(outcome.refusal)) return outcome
+
+  // Signing out forgets the same people, and needs no session.
+  return awaitRequestOutcome(postJson(paths.api.signOut(), {}))
 }
 
 export async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {
@@ -47,8 +60,14 @@ export async function awaitRequestOutcome(request: Promise<Response>): Promise<O
   }
 }
 
+function requestServerTime(): Promise<Response> {
+  return fetch(paths.api.time(), { cache: 'no-store', signal: AbortSignal.timeout(5_000) })
+}
+
 export async function fetchServerTime(): Promise<number> {
-  const response = await fetch(paths.api.time(), { cache: 'no-store', signal: AbortSignal.timeout(5_000) })
+  const response = await requestServerTime()
+  if (!response.ok) throw new Error(`The clock answered ${response.status}.`)
+
   const { now }: { now: number | string } = await response.json()
   return typeof now === 'number' ? now : Date.parse(now)
 }

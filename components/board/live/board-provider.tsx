@@ -12,6 +12,7 @@ import {
 } from 'react'
 import type { BoardServer } from './board-api-client.ts'
 import { type BoardLive, createBoardLive, type InitialBoardState } from './live-board.ts'
+import { SignInNotice } from './sign-in-notice.tsx'
 import type { BoardState } from './store.ts'
 
 const BoardContext = createContext<BoardLive | null>(null)
@@ -29,7 +30,16 @@ export function BoardProvider({ first, serve, table, children }: Props): ReactNo
   const [live] = useState(() => createBoardLive(first, serve?.(), table))
   useEffect(() => live.start(), [live])
   useEffect(() => live.adoptSignIn(first), [live, first])
-  return <BoardContext value={live}>{children}</BoardContext>
+  return (
+    <BoardContext value={live}>
+      <NoticeWhenLockedOut />
+      {children}
+    </BoardContext>
+  )
+}
+
+function NoticeWhenLockedOut(): ReactNode {
+  return useBoard(({ connectionState }) => connectionState === 'locked-out') ? <SignInNotice /> : null
 }
 
 /** Returns the board's actions and clock. The object never changes, so this hook causes no re-render. */

@@ -1,13 +1,17 @@
 import type { Frames } from '#lib/board/live/server-sent-events'
 
-/** The state of the event stream. `asleep` means that it is closed because the tab is hidden. */
-export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'asleep'
+/**
+ * The state of the event stream. `asleep` means that it is closed because the tab is hidden, and `locked-out` that the
+ * site is for members only and the viewer has no session.
+ */
+export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'asleep' | 'locked-out'
 
 export const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse', 'bye'] as const
 export type FrameName = (typeof frameNames)[number]
 
 /** The subset of `EventSource` that this module uses. */
 export type EventStream = {
+  readonly readyState?: number
   addEventListener(name: string, listener: (event: { data?: unknown; lastEventId?: string }) => void): void
   close(): void
 }
@@ -19,6 +23,8 @@ export type StreamConnectionOptions = {
   open(since: string | null): EventStream
   onFrame(name: FrameName, data: string): void
   onState(state: ConnectionState): void
+  /** Called when an HTTP error came instead of a stream. EventSource doesn't say which. */
+  onHttpError?(): void
   /** Whether the user needs live updates now, in which case attempts to reconnect are more frequent. */
   isUrgent(): boolean
 }
@@ -29,6 +35,8 @@ export type Connection = ReturnType<typeof createEventStreamConnection>
 export const silenceTimeoutMs = 40_000
 /** A stream counts as stalled when it is silent for two `pulse` heartbeat intervals plus twice this grace period. */
 const stallGraceMs = 500
+/** `EventSource.CLOSED`: its state after an HTTP error. After a lost connection, it is `CONNECTING`. */
+const closedState = 2
 /** The longest delay between two connection attempts. */
 const maxRetryDelayMs = { urgent: 5_000, idle: 30_000 }
 /** Quick retries when the tab becomes visible, since the browser may reuse dead connections. */
@@ -108,6 +116,8 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
     streams.push(opened)
     opened.addEventListener('error', () => {
       if (!streams.includes(opened)) return
+      if (opened.readyState === closedState) port.onHttpError?.()
+
       opened.close()
       streams = streams.filter((stream) => stream !== opened)
       if (streams.length === 0) retry()
@@ -162,6 +172,11 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
     sleep(): void {
       closeAllExcept()
       port.onState('asleep')
+    },
+    /** Gives up until the next `wake` or `restart`, since only a sign-in can help. */
+    lockOut(): void {
+      closeAllExcept()
+      port.onState('locked-out')
     },
     /** Reconnects when the tab becomes visible, since the stream of a locked phone may have stalled silently. */
     wake(): void {

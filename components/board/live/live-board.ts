@@ -11,11 +11,13 @@ import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { createBoardAutoJoiner, justJoinedRefusal } from './auto-join.ts'
 import { type BoardServer, createBoardApiClient } from './board-api-client.ts'
+import { fetchIsLockedOut, isMembersOnlyRefusal } from './board-http-requests.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import { lateVoteRefusalOf } from './late-vote.ts'
+import { leadToSignInUnlessTyping } from './lead-to-sign-in.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { boardPlace } from './places.ts'
 import { createPressTracker } from './press-tracker.ts'
@@ -73,8 +75,11 @@ export function createBoardLive(
     waitForPaint,
     send: server.send,
     onChange: store.setPending,
-    onRefused: ({ place, command }, refusal) =>
-      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command),
+    onRefused: ({ place, command }, refusal) => {
+      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command)
+      // The page stays, since the command's form gets its text back.
+      if (isMembersOnlyRefusal(refusal)) connection.lockOut()
+    },
     onSaved: syncAfterSave,
     storage: server.practice ? null : tabStorage(),
     // Not translated: a key.
@@ -99,6 +104,7 @@ export function createBoardLive(
       if (nextState !== 'live') gap.open(store.server().view)
       store.setConnectionState(nextState)
     },
+    onHttpError: () => void checkAccess(),
     isUrgent: () => !isTabHidden() || store.get().underway,
   })
 
@@ -110,6 +116,14 @@ export function createBoardLive(
   })
 
   const membership = createBoardAutoJoiner(server, store, () => connection.restart(true), clock.now)
+
+  /** Asks why a stream was refused. If only a sign-in can help, stops reconnecting and leads there. */
+  async function checkAccess(): Promise<void> {
+    if (!(await fetchIsLockedOut()) || hasStopped) return
+
+    connection.lockOut()
+    if (outbox.list().every(({ state }) => state === 'saved')) leadToSignInUnlessTyping()
+  }
 
   /**
    * Makes sure that a saved command shows up even if the stream won't deliver it: reconnects if this client has just

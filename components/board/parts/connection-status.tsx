@@ -14,11 +14,14 @@ const names = perLanguage(
     live: t('Live'),
     reconnecting: t('Reconnecting'),
     asleep: t('Paused'),
+    'locked-out': t('Signed out'),
   }),
 )
 
 /** What is wrong with the connection, or null. */
 export function connectionTroubleOf({ connectionState, stuck, pending }: BoardState): string | null {
+  if (connectionState === 'locked-out') return names()[connectionState]
+
   const count = stuck ? pending.filter(({ state }) => state !== 'saved').length : 0
   if (count > 0) return t('Offline: {count, plural, one {# change} other {# changes}} waiting', { count })
 

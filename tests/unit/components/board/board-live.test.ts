@@ -1,4 +1,5 @@
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import { type Board, findParticipantByPersonId, type Id } from '#lib/board/model/state'
@@ -311,4 +312,95 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   items.set('board board ana', items.get('board board person-ana') ?? '')
   items.delete('board board person-ana')
   expect([left('another-ana'), left('person-ana', 'ana')]).toEqual([[], ['propose']])
+})
+
+describe('on a site for members only', () => {
+  const membersOnly = () => Response.json({ code: 'members-only', title: 'Sign in first.' }, { status: 401 })
+  const [connecting, closed] = [0, 2]
+
+  /** Ana's board, on which she has typed `typed`. From now on, the server gives `answer` to every request. */
+  async function anOpenBoard(answer: () => Response, typed = '') {
+    vi.useFakeTimers()
+    aBrowser(() => Response.json({ now: noon }))
+    const streams: EventTarget[] = []
+    vi.stubGlobal(
+      'EventSource',
+      class extends EventTarget {
+        constructor() {
+          super()
+          streams.push(this)
+        }
+        close(): void {}
+      },
+    )
+    const replace = vi.fn()
+    vi.stubGlobal('location', { pathname: '/events/tea/board/screen', search: '?table=2', hash: '', replace })
+    Object.assign(document, { querySelectorAll: () => [{ value: typed }] })
+
+    const page = aPage('ana')
+    stopPage = page.start()
+    await vi.advanceTimersByTimeAsync(0)
+    const requests = vi.fn(async () => answer())
+    vi.stubGlobal('fetch', requests)
+
+    async function failStream(readyState: number): Promise<void> {
+      Object.assign(streams.at(-1) ?? new EventTarget(), { readyState }).dispatchEvent(new Event('error'))
+      await vi.advanceTimersByTimeAsync(0)
+    }
+    return { ...page, streams, replace, requests, failStream }
+  }
+
+  it('leads to the sign-in and back once the stream is refused, and stops reconnecting', async () => {
+    const { store, streams, replace, failStream } = await anOpenBoard(membersOnly)
+    await failStream(closed)
+    await vi.advanceTimersByTimeAsync(60_000)
+
+    expect(replace.mock.calls).toEqual([['/sign-in?to=%2Fevents%2Ftea%2Fboard%2Fscreen%3Ftable%3D2']])
+    expect(store.get().connectionState).toBe('locked-out')
+    expect(streams).toHaveLength(1)
+  })
+
+  it('stays if something is typed', async () => {
+    const { store, replace, failStream } = await anOpenBoard(membersOnly, 'Biscuits')
+    await failStream(closed)
+
+    expect(store.get().connectionState).toBe('locked-out')
+    expect(replace).not.toHaveBeenCalled()
+  })
+
+  it('stays if a command is refused, since its form gets the text back', async () => {
+    const { run, store, replace } = await anOpenBoard(membersOnly)
+    const proposed = run({ type: 'propose', title: 'Biscuits', details: '' }, 'board')
+    await vi.advanceTimersByTimeAsync(60_000)
+
+    expect(await proposed).toMatchObject({ ok: false })
+    expect(store.get().connectionState).toBe('locked-out')
+    expect(replace).not.toHaveBeenCalled()
+  })
+
+  it('asks nothing after a lost connection, as in a restart', async () => {
+    const { store, requests, failStream } = await anOpenBoard(membersOnly)
+    await failStream(connecting)
+
+    expect(requests).not.toHaveBeenCalled()
+    expect(store.get().connectionState).toBe('reconnecting')
+  })
+
+  it('goes on reconnecting after another HTTP error', async () => {
+    const { streams, replace, failStream } = await anOpenBoard(() => new Response('Bad gateway', { status: 502 }))
+    await failStream(closed)
+    await vi.advanceTimersByTimeAsync(1_000)
+
+    expect(streams).toHaveLength(2)
+    expect(replace).not.toHaveBeenCalled()
+  })
+
+  it('forgets the browser’s people without a session too', async () => {
+    const requests = vi.fn(async (address: string) => (address === '/api/sign-out' ? Response.json({}) : membersOnly()))
+    vi.stubGlobal('fetch', requests)
+
+    expect(await leaveBoard('board', 'guest')).toMatchObject({ ok: false })
+    expect(await leaveBoard('board')).toEqual({ ok: true })
+    expect(requests).toHaveBeenLastCalledWith('/api/sign-out', expect.anything())
+  })
 })
