@@ -7,9 +7,9 @@ import { refreshWhileOnline } from '#components/ui/refresh-while-online.ts'
 import { t } from '#lib/translation/t'
 
 /** Refreshes the page every 15 seconds, and shows a link that does so at once. */
-export function AutoRefresh({ href }: { href: string }): ReactNode {
+export function AutoRefresh({ href, isOutsider }: { href: string; isOutsider: boolean }): ReactNode {
   const router = useRouter()
-  useEffect(() => refreshWhileOnline(() => router.refresh(), { intervalMs: 15_000 }), [router])
+  useEffect(() => refreshWhileOnline(() => router.refresh(), { intervalMs: 15_000, isOutsider }), [router, isOutsider])
 
   return <CheckAgainLink href={href} />
 }

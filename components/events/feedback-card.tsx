@@ -14,10 +14,10 @@ import { t } from '#lib/translation/t'
 
 const ratingValues = [1, 2, 3, 4, 5]
 
-type Props = { token: string; link: FeedbackLink; draft: Draft | null }
+type Props = { token: string; link: FeedbackLink; draft: Draft | null; isOutsider: boolean }
 
 /** Asks a guest to rate the event, and offers emails about the next ones. Plain forms, which work without JavaScript. */
-export function FeedbackCard({ token, link, draft }: Props): ReactNode {
+export function FeedbackCard({ token, link, draft, isOutsider }: Props): ReactNode {
   const { hasRating, hasComment, rating, comment, subscribed, email, next } = link
   const isCommentHidden = hasComment && comment === null
   const address = <strong className="wrap-anywhere">{email}</strong>
@@ -101,7 +101,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
             <ButtonLink href={paths.event(next.slug)} variant={hasRating ? 'secondary' : 'primary'} wide>
               {t('See the next event')}
             </ButtonLink>
-            <EmailMyLinkForm slug={next.slug} email={email} />
+            {isOutsider ? null : <EmailMyLinkForm slug={next.slug} email={email} />}
           </>
         ) : null}
         {subscribed ? (

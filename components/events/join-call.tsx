@@ -33,15 +33,18 @@ async function goToBoard(path: string, request?: Promise<void>): Promise<void> {
   if (isFree) location.assign(path)
 }
 
-type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner }
+type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner; isOutsider: boolean }
 
 /**
  * The Join button for a guest's personal link to the call. It also joins the board. People pass their link on, so it
  * says whose seat this is, and lets anyone else in without that seat.
  */
-export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName } }: Props): ReactNode {
+export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName }, isOutsider }: Props): ReactNode {
   async function openBoard(): Promise<void> {
     rememberCallLink(event.id, paths.join(token))
+    // The form checks an outsider in. They join the board after its sign-in.
+    if (isOutsider) return goToBoard(paths.seat(token))
+
     // The guest may have changed their name since this page was loaded.
     const body = { id: newId(), name: boardName, keepName: true, joinToken: token }
     await goToBoard(paths.seat(token), tryToPost(paths.api.boardParticipants(event.id), body))

@@ -19,27 +19,29 @@ type Props = {
   option: JoinOption | null
   /** A link to the board that names the viewer's seat, if the page has one. */
   boardPath?: string
+  /** Whether the viewer has no session on a site for members only. */
+  isOutsider?: boolean
 }
 
 /**
  * Shows “Starts in 5 minutes” and the Join button. Before the meeting opens, `option` is null and nothing is shown. The
  * page refreshes when it opens, and when it is over.
  */
-export function JoinNow({ event, option, boardPath = paths.board(event.slug) }: Props): ReactNode {
+export function JoinNow({ event, option, boardPath = paths.board(event.slug), isOutsider = false }: Props): ReactNode {
   const startsAt = new Date(event.startsAt)
-  if (!option) return <RefreshAtStartAndEnd event={event} />
+  if (!option) return <RefreshAtStartAndEnd event={event} isOutsider={isOutsider} />
   return (
     <div className="grid w-full gap-2">
-      <RefreshAtStartAndEnd event={event} />
+      <RefreshAtStartAndEnd event={event} isOutsider={isOutsider} />
       <p className="heading text-lead">
         <StartsIn ms={Math.max(0, +startsAt - Date.now())} />
       </p>
-      <JoinButton event={event} option={option} boardPath={boardPath} />
+      <JoinButton event={event} option={option} boardPath={boardPath} isOutsider={isOutsider} />
     </div>
   )
 }
 
-function JoinButton({ event, option, boardPath }: Required<Props> & { option: JoinOption }): ReactNode {
+function JoinButton({ event, option, boardPath, isOutsider }: Required<Props> & { option: JoinOption }): ReactNode {
   const { id, slug } = event
   if (option.kind === 'get-link') return <GetCallLink event={event} />
   if (option.kind === 'board')
@@ -50,6 +52,12 @@ function JoinButton({ event, option, boardPath }: Required<Props> & { option: Jo
         </ButtonLink>
         {option.whyNoCall ? <p className="text-fine text-muted">{option.whyNoCall}</p> : null}
       </>
+    )
+  if (option.kind === 'email-link' && isOutsider)
+    return (
+      <ButtonLink href={paths.signIn(paths.event(slug))} plain wide>
+        {t('Sign in to join')}
+      </ButtonLink>
     )
   if (option.kind === 'email-link')
     return (
@@ -68,7 +76,7 @@ function JoinButton({ event, option, boardPath }: Required<Props> & { option: Jo
           label={tIn('online meeting', 'Join')}
         />
       ) : (
-        <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} />
+        <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} isOutsider={isOutsider} />
       )}
       {option.kind === 'personal-link' && option.details ? <UserText text={option.details} /> : null}
       <p className="text-fine text-muted">

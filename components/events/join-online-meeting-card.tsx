@@ -14,10 +14,17 @@ import { StartsIn } from './countdown.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { JoinCallForm } from './join-call.tsx'
 
-type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined; children: ReactNode }
+type Props = {
+  token: string
+  link: JoinView
+  now: Date
+  failure: Failure | undefined
+  isOutsider: boolean
+  children: ReactNode
+}
 
 /** Shows `children` and the button to join the call, or why the guest can't join now. Works without JavaScript. */
-export function JoinOnlineMeetingCard({ token, link, now, failure, children }: Props): ReactNode {
+export function JoinOnlineMeetingCard({ token, link, now, failure, isOutsider, children }: Props): ReactNode {
   const { barrier, details, overAt } = link
   // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.
   if (barrier === 'no-address' && details)
@@ -26,14 +33,14 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
         <Notice title={t('This event has no link to join.')}>
           <UserText text={details} />
         </Notice>
-        <AutoRefresh href={paths.join(token)} />
+        <AutoRefresh href={paths.join(token)} isOutsider={isOutsider} />
       </Card>
     )
   if (barrier)
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages()[barrier]} />
-        <LinksWhenUnableToJoin token={token} link={link} />
+        <LinksWhenUnableToJoin token={token} link={link} isOutsider={isOutsider} />
       </Card>
     )
 
@@ -48,7 +55,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
           <StartsIn ms={Math.max(0, Date.parse(link.startsAt) - +now)} />
         </p>
       )}
-      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} />
+      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} isOutsider={isOutsider} />
       {details ? <UserText text={details} /> : null}
       {isOver ? null : (
         <p className="text-fine text-muted">
@@ -63,7 +70,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
   )
 }
 
-function LinksWhenUnableToJoin({ token, link }: { token: string; link: JoinView }): ReactNode {
+function LinksWhenUnableToJoin({ token, link, isOutsider }: Pick<Props, 'token' | 'link' | 'isOutsider'>): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')
     return (
@@ -81,7 +88,7 @@ function LinksWhenUnableToJoin({ token, link }: { token: string; link: JoinView 
         <CheckAgainLink href={paths.join(token)} />
       </>
     )
-  if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} />
+  if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} isOutsider={isOutsider} />
   if (barrier === 'event-canceled') return <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
   if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>{t('Read the notes')}</ButtonLink>
   return (

@@ -3,10 +3,10 @@ import { isMeetingTime, nextMeetingChangeAt } from '#lib/events/rules-meeting-ti
 import type { EventView } from '#lib/events/view'
 import { EventTimeWatcher } from './event-time-watcher.tsx'
 
-type Props = { event: Pick<EventView, 'slug' | 'status' | 'startsAt' | 'overAt' | 'hasTime'> }
+type Props = { event: Pick<EventView, 'slug' | 'status' | 'startsAt' | 'overAt' | 'hasTime'>; isOutsider: boolean }
 
 /** Loads the page's data again when the event's meeting opens, and when it is over. */
-export function RefreshAtStartAndEnd({ event }: Props): ReactNode {
+export function RefreshAtStartAndEnd({ event, isOutsider }: Props): ReactNode {
   const now = new Date()
   const changesAt = nextMeetingChangeAt(event, now)
   if (!changesAt) return null
@@ -17,6 +17,7 @@ export function RefreshAtStartAndEnd({ event }: Props): ReactNode {
       overAt={event.overAt}
       dueInMs={+changesAt - +now}
       live={isMeetingTime(event, now)}
+      isOutsider={isOutsider}
     />
   )
 }

@@ -1,17 +1,21 @@
 import { paths } from '#lib/paths'
 
-type Schedule = { intervalMs: number; maxTimes?: number }
+type Schedule = { intervalMs: number; maxTimes?: number; isOutsider?: boolean }
 
 /**
  * Calls `refresh` again and again, but only after the server has answered: a refresh without a connection would replace
  * the page with the browser's error. Returns a function that stops it.
  */
-export function refreshWhileOnline(refresh: () => void, { intervalMs, maxTimes = Infinity }: Schedule): () => void {
+export function refreshWhileOnline(
+  refresh: () => void,
+  { intervalMs, maxTimes = Infinity, isOutsider }: Schedule,
+): () => void {
+  const isOnline = isOutsider ? pageAnswers : serverAnswers
   let timer = setTimeout(tryToRefresh, intervalMs)
   let timesLeft = maxTimes
 
   async function tryToRefresh(): Promise<void> {
-    if ((await serverAnswers()) && timesLeft > 0) {
+    if ((await isOnline()) && timesLeft > 0) {
       timesLeft -= 1
       refresh()
     }
@@ -29,6 +33,17 @@ async function serverAnswers(): Promise<boolean> {
     const response = await fetch(paths.api.time(), { cache: 'no-store' })
     // The sign-in page of a Wi-Fi network has the status 200 too.
     return response.ok && 'now' in (await response.json())
+  } catch {
+    return false
+  }
+}
+
+/** Whether this page can be loaded again. For an outsider, who may not ask the API. */
+export async function pageAnswers(): Promise<boolean> {
+  try {
+    // The sign-in of a Wi-Fi network redirects. A 404 is an answer: the page then says that its link no longer works.
+    const response = await fetch(location.href, { method: 'HEAD', cache: 'no-store', redirect: 'error' })
+    return response.ok || response.status === 404
   } catch {
     return false
   }

@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
+import { withoutPictures } from '#lib/markdown/without-pictures'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
@@ -155,4 +156,14 @@ export type UpcomingRsvp = {
   state: RsvpState
   /** Whether the event itself was canceled. */
   off: boolean
+}
+
+/** The event with its generated cover, and without the pictures of its description and its speakers. */
+export function withoutUploadedPictures(event: EventPageView): EventPageView {
+  return {
+    ...event,
+    cover: null,
+    summaryTree: withoutPictures(event.summaryTree),
+    with: event.with.map((row) => ({ ...row, picture: undefined })),
+  }
 }

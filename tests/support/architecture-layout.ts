@@ -104,7 +104,7 @@ export const kernel =
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|theme-css|wording|language|unicode|text|text-length|slugs|singleton|tracking|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|comments|direction|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki)|http\/(?:handler\/api-operation|color-themes))\.ts$/
+  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|theme-css|wording|language|unicode|text|text-length|slugs|singleton|tracking|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|comments|direction|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki|without-pictures)|http\/(?:handler\/api-operation|color-themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox with its kinds of email, and the search SQL for pg_trgm.

@@ -2,8 +2,13 @@ import type { ReactNode } from 'react'
 import type { AddToCalendarLinks } from '#lib/events/calendar/queries'
 import { t } from '#lib/translation/t'
 
-/** The calendar file, with the links to calendars on the web folded below it. Emails link to its id. */
-export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
+type Props = { links: AddToCalendarLinks; isOutsider: boolean }
+
+/**
+ * The calendar file, with the links to calendars on the web folded below it. Emails link to its id. An outsider can't
+ * download the file, but has it in their email.
+ */
+export function AddToCalendar({ links, isOutsider }: Props): ReactNode {
   const webCalendars = [
     { label: t('Add to Google Calendar'), href: links.google },
     { label: t('Add to Outlook.com'), href: links.outlook },
@@ -12,10 +17,12 @@ export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNo
 
   return (
     <div id="calendar">
-      <a href={links.file} className="text-link">
-        {t('Add to calendar')}
-      </a>
-      <details className="fold">
+      {isOutsider ? null : (
+        <a href={links.file} className="text-link">
+          {t('Add to calendar')}
+        </a>
+      )}
+      <details className="fold" open={isOutsider}>
         <summary>{t('Google or Outlook')}</summary>
         <ul className="grid gap-2">
           {webCalendars.map(({ label, href }) => (

@@ -70,10 +70,17 @@ function canAddPlusOne({ known, event }: RsvpLinkView): boolean {
   return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
 }
 
-type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState; signedInAs: string | null }
+type Props = {
+  token: string
+  link: RsvpLinkView
+  draft: Draft | null
+  board: BoardState
+  signedInAs: string | null /** On a site for members only, no one can RSVP for another address. */
+  membersOnly: boolean
+}
 
 export function ConfirmRsvpPage(props: Props): ReactNode {
-  const { token, link } = props
+  const { token, link, membersOnly } = props
   const { known } = link
   if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />
   return (
@@ -87,7 +94,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
               <SubmitButton wide>{t('Add a guest to my RSVP')}</SubmitButton>
             </RsvpActionForm>
           ) : null}
-          <RsvpForSecondPersonForm link={link} open />
+          {membersOnly ? null : <RsvpForSecondPersonForm link={link} open />}
           <RsvpActionForm token={token} action="confirm">
             <SubmitButton variant="quiet" wide>
               {t('Open my RSVP')}
@@ -97,7 +104,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
       ) : (
         <>
           <ConfirmForm {...props} />
-          <RsvpForSecondPersonForm link={link} open={false} />
+          {membersOnly ? null : <RsvpForSecondPersonForm link={link} open={false} />}
         </>
       )}
     </>

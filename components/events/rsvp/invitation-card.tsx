@@ -23,6 +23,7 @@ export function InvitationCard({
   board,
   join,
   needsOwnLink,
+  isOutsider,
   draft,
   futureEvents,
 }: {
@@ -33,6 +34,8 @@ export function InvitationCard({
   join: JoinOption | null
   /** Whether the seat exists, but this browser doesn't have it. */
   needsOwnLink: boolean
+  /** Whether the viewer has no session on a site for members only. Only the forms with the token work for them. */
+  isOutsider: boolean
   draft: Draft | null
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
@@ -59,7 +62,7 @@ export function InvitationCard({
         {forwarded
           ? tRich('This invitation went to another address. You’re signed in as {person}.', { person })
           : tRich('This invitation is for {person}.', { person })}{' '}
-        {forwarded ? null : state ? (
+        {forwarded ? null : state && !isOutsider ? (
           <NotYouButton slug={event.slug} />
         ) : (
           <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
@@ -75,17 +78,37 @@ export function InvitationCard({
           <ShareEventPrompt event={event} state={state} />
           {futureEvents}
           {join?.kind === 'email-link' ? null : (
-            <form method="post" action={paths.api.rsvpLink(event.slug)}>
-              <input type="hidden" name="email" value={email} />
-              <SubmitButton variant={needsOwnLink ? 'primary' : 'quiet'} wide>
-                {t('Email me my link')}
-              </SubmitButton>
-            </form>
+            <WayToMyRsvp
+              slug={event.slug}
+              email={email}
+              variant={needsOwnLink ? 'primary' : 'quiet'}
+              isOutsider={isOutsider}
+            />
           )}
         </>
       ) : (
         <InvitationAnswerForms token={token} invitation={invitation} draft={draft} />
       )}
     </Card>
+  )
+}
+
+type WayToMyRsvpProps = { slug: string; email: string; variant: 'primary' | 'quiet'; isOutsider: boolean }
+
+function WayToMyRsvp({ slug, email, variant, isOutsider }: WayToMyRsvpProps): ReactNode {
+  if (isOutsider)
+    return (
+      <ButtonLink href={paths.signIn(paths.event(slug))} variant={variant} plain wide>
+        {t('Sign in to see your RSVP')}
+      </ButtonLink>
+    )
+
+  return (
+    <form method="post" action={paths.api.rsvpLink(slug)}>
+      <input type="hidden" name="email" value={email} />
+      <SubmitButton variant={variant} wide>
+        {t('Email me my link')}
+      </SubmitButton>
+    </form>
   )
 }

@@ -49,6 +49,10 @@ export type RsvpLinkCardProps = {
   /** An idempotency key for the next change, so that submitting it twice applies it once. */
   changeId: string
   signedInAs: string | null
+  /** Whether the site is for members only. */
+  membersOnly: boolean
+  /** Whether the viewer has no session on such a site. */
+  isOutsider: boolean
   /** The time zone in a member’s settings. */
   readerZone: string | null
   past: boolean
@@ -150,7 +154,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
 
   return (
     <>
-      <JoinNow event={event} option={join} boardPath={link.boardPath} />
+      <JoinNow event={event} option={join} boardPath={link.boardPath} isOutsider={props.isOutsider} />
       {hasOffer ? <SeatOffer token={token} event={event} readerZone={props.readerZone} /> : null}
       {mayDeclineOffer ? cancelForm : null}
       {asksStillComing ? (

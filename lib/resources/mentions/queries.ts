@@ -2,15 +2,18 @@ import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { isId } from '#lib/ids'
+import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn } from '#lib/markdown/wiki'
+import { withoutPictures } from '#lib/markdown/without-pictures'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
 import { readResource } from '#lib/resources/library/store'
 import { listLibraryItems } from '#lib/resources/library/store-library'
 import type { LibraryItem } from '#lib/resources/library/view-library'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { getIsOutsider } from '#lib/site/cached-settings'
 import { getSiteTexts } from '#lib/site/queries'
-import type { SiteTexts } from '#lib/site/view'
+import { emptyText, type SiteText, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
@@ -26,7 +29,7 @@ import {
   type ResourcePage,
   toLinkSuggestion,
 } from './view.ts'
-import { bareUrlOf, withLinkTitles } from './view-link-targets.ts'
+import { bareUrlOf, withLinkTargets, withLinkTitles } from './view-link-targets.ts'
 
 const listLimits = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 
@@ -78,13 +81,26 @@ export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<
   return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(toLinkSuggestion)
 }
 
+/** The site's texts. An outsider gets only the policies. */
 export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {
+  if (await getIsOutsider(actor)) return policiesOf(await getSiteTexts(actor))
+
   const texts = Object.entries(await getSiteTexts(actor))
   const linked = texts.map(async ([key, text]) => [
     key,
     { ...text, tree: await resolveLinks(actor, text.tree, { source: `site:${key}` }) },
   ])
   return Object.fromEntries(await Promise.all(linked)) as SiteTexts
+}
+
+function policiesOf({ conduct, privacy, imprint }: SiteTexts): SiteTexts {
+  const empty = Object.fromEntries(siteTextKeys.map((key) => [key, emptyText])) as SiteTexts
+  return { ...empty, conduct: forOutsiders(conduct), privacy: forOutsiders(privacy), imprint: forOutsiders(imprint) }
+}
+
+/** No target is looked up, so each `[[link]]` becomes plain text and can't reveal what the site has. */
+function forOutsiders({ markdown, tree }: SiteText): SiteText {
+  return { markdown, tree: withoutPictures(withLinkTargets(withHeadingLinks(tree), new Map(), false)) }
 }
 
 /** One page of the public texts that link to a resource, page, notes or topic. */

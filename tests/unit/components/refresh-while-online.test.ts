@@ -7,12 +7,12 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-function anOpenPage() {
+function anOpenPage(isOutsider = false) {
   vi.useFakeTimers()
   const fetch = vi.fn(async () => ({ ok: true, json: async (): Promise<unknown> => ({ now: 1 }) }))
   const refresh = vi.fn()
   vi.stubGlobal('fetch', fetch)
-  const stop = refreshWhileOnline(refresh, { intervalMs: 1_000, maxTimes: 2 })
+  const stop = refreshWhileOnline(refresh, { intervalMs: 1_000, maxTimes: 2, isOutsider })
   return { fetch, refresh, stop }
 }
 
@@ -36,4 +36,13 @@ it('does not refresh a page that was left while it asked the server', async () =
   await vi.advanceTimersByTimeAsync(60_000)
   expect(fetch).toHaveBeenCalledOnce()
   expect(refresh).not.toHaveBeenCalled()
+})
+
+it('asks for an outsider’s own page instead of the API', async () => {
+  const { fetch, refresh } = anOpenPage(true)
+  vi.stubGlobal('location', { href: 'https://example.org/j/token' })
+  await vi.advanceTimersByTimeAsync(1_000)
+
+  expect(fetch.mock.calls).toEqual([['https://example.org/j/token', expect.objectContaining({ method: 'HEAD' })]])
+  expect(refresh).toHaveBeenCalledOnce()
 })

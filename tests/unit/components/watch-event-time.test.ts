@@ -7,7 +7,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-function anOpenPage(dueInMs: number, live: boolean) {
+function anOpenPage(dueInMs: number, live: boolean, isOutsider = false) {
   vi.useFakeTimers()
   const event = { status: 'published', overAt: '2027-01-14T19:00:00.000Z' }
   const tab = { visibilityState: 'visible' }
@@ -15,7 +15,7 @@ function anOpenPage(dueInMs: number, live: boolean) {
   const refresh = vi.fn()
   vi.stubGlobal('document', tab)
   vi.stubGlobal('fetch', fetch)
-  watchEventTime({ slug: 'tea', overAt: event.overAt, dueInMs, live }, refresh)
+  watchEventTime({ slug: 'tea', overAt: event.overAt, dueInMs, live, isOutsider }, refresh)
   return { event, tab, fetch, refresh }
 }
 
@@ -56,5 +56,20 @@ it('waits for a connection before it refreshes at the end', async () => {
   expect(refresh).not.toHaveBeenCalled()
 
   await vi.advanceTimersByTimeAsync(15_000)
+  expect(refresh).toHaveBeenCalledOnce()
+})
+
+it('goes by the clock for an outsider, and then only checks that the page can be loaded', async () => {
+  const { fetch, refresh } = anOpenPage(60_000, true, true)
+  vi.stubGlobal('location', { href: 'https://example.org/j/token' })
+  fetch.mockRejectedValueOnce(new TypeError('offline'))
+  await vi.advanceTimersByTimeAsync(59_000)
+  expect(fetch).not.toHaveBeenCalled()
+
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect(refresh).not.toHaveBeenCalled()
+
+  await vi.advanceTimersByTimeAsync(15_000)
+  expect(fetch).toHaveBeenLastCalledWith('https://example.org/j/token', expect.objectContaining({ method: 'HEAD' }))
   expect(refresh).toHaveBeenCalledOnce()
 })

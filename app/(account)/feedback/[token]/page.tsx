@@ -1,5 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { withLoadablePictures } from '#app/(account)/link-viewer'
 import { brokenLinkPage } from '#app/guard'
 import { FeedbackCard } from '#components/events/feedback-card.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
@@ -8,6 +9,7 @@ import { getEvent } from '#lib/events/pages/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getFeedbackPageData } from '#lib/notes/feedback/feedback'
+import { getIsOutsider } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Your feedback') })
@@ -30,8 +32,12 @@ export default async function FeedbackPage({
   const kicker = t('Thank you for coming')
   return (
     <Page width="narrow">
-      {event ? <RsvpHeader kicker={kicker} event={event} /> : <PageHeader kicker={kicker} title={link.title} />}
-      <FeedbackCard token={token} link={link} draft={draft} />
+      {event ? (
+        <RsvpHeader kicker={kicker} event={await withLoadablePictures(actor, event)} />
+      ) : (
+        <PageHeader kicker={kicker} title={link.title} />
+      )}
+      <FeedbackCard token={token} link={link} draft={draft} isOutsider={await getIsOutsider(actor)} />
     </Page>
   )
 }

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { withLoadablePictures } from '#app/(account)/link-viewer'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
@@ -29,7 +30,7 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getPreviousEventHighlights } from '#lib/notes/highlights/queries'
 import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/cached-settings'
+import { currentSite, getIsOutsider } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Your invitation') })
@@ -44,7 +45,10 @@ export default async function InvitationPage({
   const actor = await currentActor()
   const found = await getInvitation(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
-  const { event, email, state, declined, givesSeat } = found.value
+
+  const { email, state, declined, givesSeat } = found.value
+  const event = await withLoadablePictures(actor, found.value.event)
+  const isOutsider = await getIsOutsider(actor)
   const past = isPast(event, new Date())
   const over = past || event.status === 'cancelled'
   // A guest with a seat gets a link to the board instead of the list of topics.
@@ -83,14 +87,15 @@ export default async function InvitationPage({
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={lastTime ? <TakeawaysCard of={lastTime} /> : null}
       >
-        <JoinNow event={event} option={join} />
+        <JoinNow event={event} option={join} isOutsider={isOutsider} />
         <div className={cx(join && 'second-choice')}>
           <InvitationCard
             token={token}
-            invitation={found.value}
+            invitation={{ ...found.value, event }}
             board={board}
             join={join}
             needsOwnLink={needsOwnLink}
+            isOutsider={isOutsider}
             draft={draft}
             futureEvents={
               state === 'going' && !over && !needsOwnLink ? (

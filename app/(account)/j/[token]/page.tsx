@@ -1,5 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { withLoadablePictures } from '#app/(account)/link-viewer'
 import { brokenLinkPage } from '#app/guard'
 import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
@@ -13,6 +14,7 @@ import { getEvent } from '#lib/events/pages/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
+import { getIsOutsider } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Join online') })
@@ -28,12 +30,14 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
     return brokenLinkPage({ lead: t('Part of it may be missing. Open it from our last email about the event.') })
   const draft = await currentFormDraft('join-link', (await searchParams).draft)
   const { startsAt, endsAt, timeZone, readerZone, barrier } = link
+  const isOutsider = await getIsOutsider(actor)
+
   return (
     <Page width="narrow">
       {barrier === 'event-canceled' ? null : (
-        <RefreshAtStartAndEnd event={{ ...link, status: 'published', hasTime: true }} />
+        <RefreshAtStartAndEnd event={{ ...link, status: 'published', hasTime: true }} isOutsider={isOutsider} />
       )}
-      <RsvpHeader kicker={t('Join online')} event={event}>
+      <RsvpHeader kicker={t('Join online')} event={await withLoadablePictures(actor, event)}>
         <DateTimeRow
           event={{ startsAt, endsAt, timeZone, hasTime: true }}
           past={barrier === 'over'}
@@ -41,7 +45,13 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         />
       </RsvpHeader>
       <div className="grid gap-5">
-        <JoinOnlineMeetingCard token={token} link={link} now={new Date()} failure={draft?.failure}>
+        <JoinOnlineMeetingCard
+          token={token}
+          link={link}
+          now={new Date()}
+          failure={draft?.failure}
+          isOutsider={isOutsider}
+        >
           <AlertsOffer />
         </JoinOnlineMeetingCard>
         {barrier === null || barrier === 'early' || barrier === 'no-address' ? (

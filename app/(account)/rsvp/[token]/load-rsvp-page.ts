@@ -13,6 +13,7 @@ import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue/venue
 import { isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { currentFormDraft } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { getIsOutsider } from '#lib/site/cached-settings'
 
 export type RsvpPageData = Awaited<ReturnType<typeof loadRsvpPage>>
 
@@ -21,6 +22,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const { event } = link
   const eventForViewer = withViewerAttendanceMode(event)
   const past = isPast(event, new Date())
+  const isOutsider = await getIsOutsider(actor)
 
   const board = await getPublicTopicsOfEvent(actor, event.id)
   const carryOver = past ? null : await loadTopicsToCarryOver(actor, link)
@@ -30,7 +32,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const access = await getJoinDetailsByRsvpLink(actor, link)
   const directions = access ? await getDirections(actor, eventForViewer) : ''
   const calendarLinks = past ? null : await getAddToCalendarLinks(actor, link)
-  const venuePhoto = access ? await getVenuePhoto(actor, eventForViewer) : null
+  const venuePhoto = access && !isOutsider ? await getVenuePhoto(actor, eventForViewer) : null
   const ticket = access && eventForViewer.mode !== 'online' ? await loadTicket(actor, link) : null
 
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
@@ -40,6 +42,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
     link,
     eventForViewer,
     past,
+    isOutsider,
     soon,
     board,
     carryOver,

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { withLoadablePictures } from '#app/(account)/link-viewer'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
@@ -20,6 +21,8 @@ import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { loadRsvpPage, type RsvpPageData } from './load-rsvp-page.ts'
 
@@ -35,9 +38,9 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const found = await getRsvpLinkPageData(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
 
-  const page = await loadRsvpPage(actor, found.value, query.draft)
+  const event = await withLoadablePictures(actor, found.value.event)
+  const page = await loadRsvpPage(actor, { ...found.value, event }, query.draft)
   const { link, past, board, draft, carryOver } = page
-  const { event } = link
 
   const done = rsvpOutcomeOf(query.done)
   const confirmed = link.state !== 'unconfirmed'
@@ -59,6 +62,8 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         changeId={draft?.values.id || newId()}
         changing={query.change !== undefined || draft?.values.action === 'change'}
         signedInAs={actor.kind === 'member' ? actor.email : null}
+        membersOnly={isMembersOnly(await currentSite())}
+        isOutsider={page.isOutsider}
         readerZone={timeZoneOfActor(actor)}
         past={past}
         soon={page.soon}
@@ -107,7 +112,8 @@ function detailRowsOf(page: RsvpPageData): { label: string; value: ReactNode }[]
   const rows = guestAccessRowsOf(shownAccess, link.event.slug)
   if (directions || venuePhoto)
     rows.push({ label: t('Getting there'), value: <Directions text={directions} photo={venuePhoto} /> })
-  if (calendarLinks) rows.push({ label: t('Calendar'), value: <AddToCalendar links={calendarLinks} /> })
+  if (calendarLinks)
+    rows.push({ label: t('Calendar'), value: <AddToCalendar links={calendarLinks} isOutsider={page.isOutsider} /> })
   rows.push({ label: t('You'), value: <NameAndEmail link={link} /> })
 
   return rows
