@@ -3,26 +3,18 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { subscribePathOf } from '#lib/people/subscriptions/view'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
-import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
-type Props = {
-  title: string
-  next: NextBoard | null
-  site: Pick<SiteView, 'access'>
-  variant?: 'primary' | 'secondary'
-  children: ReactNode
-}
+type Props = { title: string; next: NextBoard | null; variant?: 'primary' | 'secondary'; children: ReactNode }
 
 /** Links to the next event's board, with the topic prefilled. If there is no next event, links to the mailing list. */
-export function ProposeTopicLink({ title, next, site, variant = 'primary', children }: Props): ReactNode {
+export function ProposeTopicLink({ title, next, variant = 'primary', children }: Props): ReactNode {
   if (!next)
     return (
       <p className="text-muted">
         {t('You can propose this once there’s an upcoming event.')}{' '}
-        <TextLink href={subscribePathOf(site)}>{t('Get an email')}</TextLink>
+        <TextLink href={paths.subscribe()}>{t('Get an email')}</TextLink>
       </p>
     )
   return (

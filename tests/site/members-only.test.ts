@@ -196,6 +196,12 @@ test('a member reads every page and route as before, privately, except what is m
   expect(missing).toHaveLength(11)
 })
 
+test('the subscribe page leads a member to their settings', async () => {
+  const answer = await get(`${siteUrl}/subscribe`, world.cookies.attendee)
+
+  expect(answer.headers.get('location')).toBe('/settings#invitations')
+})
+
 test('tells crawlers to stay out, and opens again on every server', async () => {
   expect(await (await get(`${siteUrl}/robots.txt`)).text()).toBe('User-agent: *\nDisallow: /\n')
 

@@ -26,7 +26,6 @@ import { currentActor, currentCookies } from '#lib/http/current-request'
 import { getLatestMeetings } from '#lib/notes/queries-list'
 import { meetingsPerPage } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
-import { subscribePathOf } from '#lib/people/subscriptions/view'
 import { currentSite } from '#lib/site/cached-settings'
 import { isMembersOnly } from '#lib/site/view'
 import { pageNumber } from '#lib/text'
@@ -80,7 +79,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </NextEvent>
       ) : isFirstPage ? (
         <NoNextEvent>
-          <ButtonLink href={subscribePathOf(site)}>{t('Invite me to future events')}</ButtonLink>
+          <ButtonLink href={paths.subscribe()}>{t('Invite me to future events')}</ButtonLink>
         </NoNextEvent>
       ) : null}
       {later.length > 0 ? (

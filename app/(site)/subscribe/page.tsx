@@ -1,3 +1,6 @@
+import { isMembersOnly } from '#lib/site/view'
+import { currentSite } from '#lib/site/cached-settings'
+import { redirect } from 'next/navigation'
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -16,6 +19,9 @@ export const generateMetadata = (): Metadata => ({
 })
 
 export default async function SubscribePage({ searchParams }: PageProps<'/subscribe'>): Promise<ReactNode> {
+  // Such a site has no subscribe form. Links to it, also in earlier emails, lead to a member's own switch.
+  if (isMembersOnly(await currentSite())) redirect(paths.invitationSettings())
+
   const { said, draft } = await searchParams
   const formDraft = await currentFormDraft('subscribe', draft)
   const sent = said === 'sent' && !formDraft

@@ -75,7 +75,8 @@ type Props = {
   link: RsvpLinkView
   draft: Draft | null
   board: BoardState
-  signedInAs: string | null /** On a site for members only, no one can RSVP for another address. */
+  signedInAs: string | null
+  /** On a site for members only, no one can RSVP for another address. */
   membersOnly: boolean
 }
 

@@ -10,10 +10,10 @@ import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-type UnsubscribeCardProps = { token: string; link: UnsubscribeLink; failure: Failure | undefined; signUpPath: string }
+type UnsubscribeCardProps = { token: string; link: UnsubscribeLink; failure: Failure | undefined }
 
 /** The Unsubscribe button, or afterward a confirmation with Undo. Plain forms, which work without JavaScript. */
-export function UnsubscribeCard({ token, link, failure, signUpPath }: UnsubscribeCardProps): ReactNode {
+export function UnsubscribeCard({ token, link, failure }: UnsubscribeCardProps): ReactNode {
   return (
     <Card tone="act" as="section" className="grid gap-5">
       <FormErrors failure={failure} />
@@ -33,7 +33,7 @@ export function UnsubscribeCard({ token, link, failure, signUpPath }: Unsubscrib
           {link.state === 'ended' && link.undo ? (
             <SubscriptionActionForm token={token} action="undo" label={t('Undo')} />
           ) : (
-            <ButtonLink href={signUpPath} variant="secondary" wide>
+            <ButtonLink href={paths.subscribe()} variant="secondary" wide>
               {t('Sign up again')}
             </ButtonLink>
           )}

@@ -72,9 +72,9 @@ const withOwnSecret = [
 /** Whether a stranger may request this path. */
 export const isOpenPath = matcherOf([...signingIn, ...policies, ...aroundEveryPage, ...operating, ...withOwnSecret])
 
-/** What is made for the public, and so doesn't exist even for members: feeds, the embed, link previews, subscribing. */
+/** What is made for the public, and so doesn't exist even for members: feeds, the embed and link previews. */
 const offPaths =
-  /^\/(?:calendar\.ics|feed\.(?:xml|json)|sitemap\.xml|embed|subscribe|(?:(?:events|notes)\/[^/]+\/|about\/|embed\/)?picture\.png)$/
+  /^\/(?:calendar\.ics|feed\.(?:xml|json)|sitemap\.xml|embed|(?:(?:events|notes)\/[^/]+\/|about\/|embed\/)?picture\.png)$/
 
 export const isOffPath = (path: string): boolean => offPaths.test(path)
 
@@ -82,7 +82,5 @@ const otherFilePaths = /^\/(?:(?:covers|pictures)\/[^/]+|events\/[^/]+\/calendar
 
 /** Whether this is the path of a page, which leads a stranger to the sign-in, rather than of a file or the API. */
 export function isPagePath(path: string): boolean {
-  const isFile = otherFilePaths.test(path) || (isOffPath(path) && path !== '/subscribe')
-
-  return !isFile && !isApiUrl(path)
+  return !isApiUrl(path) && !isOffPath(path) && !otherFilePaths.test(path)
 }

@@ -1,12 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { paths } from '#lib/paths'
-import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-
-/** Where to subscribe. A site for members only has no form for that, so members use their settings. */
-export function subscribePathOf(site: Pick<SiteView, 'access'>): string {
-  return isMembersOnly(site) ? paths.invitationSettings() : paths.subscribe()
-}
 
 /** The places on the site that have a form to subscribe to emails about future events. */
 export const formSources = ['home', 'footer', 'event', 'page'] as const

@@ -7,8 +7,6 @@ import FeedbackPage from '#app/(account)/feedback/[token]/page.tsx'
 import InvitationPage from '#app/(account)/invitation/[token]/page.tsx'
 import JoinPage from '#app/(account)/j/[token]/page.tsx'
 import RsvpPage from '#app/(account)/rsvp/[token]/page.tsx'
-import SubscribePage from '#app/(account)/subscribe/[token]/page.tsx'
-import UnsubscribePage from '#app/(account)/unsubscribe/[token]/page.tsx'
 import ConductPage from '#app/(site)/conduct/page.tsx'
 import PrivacyPage from '#app/(site)/privacy/page.tsx'
 import { visitor } from '#lib/auth/actor'
@@ -22,7 +20,6 @@ import { meetingLinkTokenScope } from '#lib/events/meeting-links/api'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { unsubscribeTokenScope } from '#lib/people/subscriptions/rules'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { createSite, saveAccessSettings, saveSiteText } from '#lib/site/store'
 import type { SiteAccess } from '#lib/site/view'
@@ -105,7 +102,7 @@ async function anasLinks() {
 
 /** The addresses in a page that need a session, other than links to pages, which lead through the sign-in. */
 const refusedAddressesIn = (html: string) =>
-  html.match(/\/pictures\/[\w-]+|\/api\/events\/[^"]+|\/calendar\.ics|"\/subscribe"/g) ?? []
+  html.match(/\/pictures\/[\w-]+|\/api\/events\/[^"]+|\/calendar\.ics/g) ?? []
 
 describe('the page of an emailed link', () => {
   it.each([
@@ -141,18 +138,6 @@ describe('the page of an emailed link', () => {
     expect(html).toContain('src="/pictures/')
     expect(html).not.toContain('Use another email address')
   })
-
-  it.each([
-    ['subscribe', SubscribePage],
-    ['unsubscribe', UnsubscribePage],
-  ])('leads to Settings to sign up again: %s', async (_name, page) => {
-    const id = newId()
-    const token = makeToken(id, fromNow(day), unsubscribeTokenScope(id))
-    expect(await htmlOf(page, token)).toMatch(/href="\/subscribe"[^>]*>Sign up again/)
-
-    await setAccess('members')
-    expect(await htmlOf(page, token)).toMatch(/href="\/settings"[^>]*>Sign up again/)
-  })
 })
 
 describe('the policies', () => {
@@ -175,7 +160,8 @@ describe('the policies', () => {
 
     expect(await htmlOf(page as Page)).toBe(before)
     expect(before.replaceAll('<!-- -->', '')).toContain('Read the rules.')
-    expect(before).not.toMatch(/clocks|\/pictures\/|example\.org\/plan/i)
+    expect(before).not.toMatch(/clocks|\/pictures\//i)
+    expect(before).toContain('>A plan</a>')
   })
 
   it('come without the site’s other texts', async () => {

@@ -11,7 +11,6 @@ import { BoardPrivacyFields } from '#components/notes/board-privacy-fields.tsx'
 import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.tsx'
 import { NotesVisibilityHint } from '#components/notes/notes-visibility-hint.tsx'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
-import { ProposeTopicLink } from '#components/resources/propose-topic-link.tsx'
 import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { SiteAccessProvider } from '#components/ui/site-access.tsx'
 import { type Actor, visitor } from '#lib/auth/actor'
@@ -62,7 +61,6 @@ const publicWords = /anyone|on the web|public/i
 it.each<[string, (props: never) => ReactNode, object, RegExp]>([
   ['the offer form', OfferForm, offer, /type="email"/],
   ['the request for notes', EmailMeTheNotesForm, notesRequest, /type="email"/],
-  ['a topic without a next event', ProposeTopicLink, { title: 'Clocks', next: null }, /"\/subscribe"/],
   ['the post for LinkedIn', LinkedInPost, { text: 'Come!', slug: 'chat' }, /picture\.png/],
   ['the event’s next step', InviteSubscribersPrompt, { eventId: '1', announcement }, /LinkedIn/],
   ['published notes', NotesVisibilityHint, { isPublished: true }, publicWords],

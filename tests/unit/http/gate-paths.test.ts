@@ -27,7 +27,7 @@ it('tells pages from other routes', () => {
   expect(closed.filter((file) => isPagePath(pathOf(file)) !== file.endsWith('page.tsx'))).toEqual([])
 })
 
-it('has no feeds, embed, link previews or subscribe page, even for members', () => {
+it('has no feeds, embed or link previews, even for members', () => {
   expect(files.map(pathOf).filter(isOffPath).sort()).toEqual([
     '/about/picture.png',
     '/calendar.ics',
@@ -39,7 +39,6 @@ it('has no feeds, embed, link previews or subscribe page, even for members', () 
     '/notes/some-1.thing/picture.png',
     '/picture.png',
     '/sitemap.xml',
-    '/subscribe',
   ])
 })
 

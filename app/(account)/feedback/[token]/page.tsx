@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { withLoadablePictures } from '#app/(account)/link-viewer'
+import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { brokenLinkPage } from '#app/guard'
 import { FeedbackCard } from '#components/events/feedback-card.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { withLoadablePictures } from '#app/(account)/link-viewer'
+import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'

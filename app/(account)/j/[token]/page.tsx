@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { withLoadablePictures } from '#app/(account)/link-viewer'
+import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { brokenLinkPage } from '#app/guard'
 import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'

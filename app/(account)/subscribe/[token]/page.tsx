@@ -1,6 +1,5 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { signUpPathOf } from '#app/(account)/link-viewer'
 import { brokenLinkPage } from '#app/guard'
 import { NextEventOffer } from '#components/events/rsvp/next-event-offer.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -36,7 +35,7 @@ export default async function ConfirmPage({
     return brokenLinkPage({
       lead: t('Links work for 7 days. Sign up again to get a new one.'),
       expires: true,
-      next: { href: signUpPathOf(site), label: t('Sign up again') },
+      next: { href: paths.subscribe(), label: t('Sign up again') },
     })
 
   const next = await getNextEventForSubscriber(actor, link.email)

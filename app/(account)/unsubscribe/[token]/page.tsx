@@ -1,6 +1,5 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { signUpPathOf } from '#app/(account)/link-viewer'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
@@ -30,7 +29,7 @@ export default async function UnsubscribePage({
   return (
     <Page width="narrow">
       <PageHeader title={t('Invitations to future events')} kicker={site.name} />
-      <UnsubscribeCard token={token} link={link} failure={draft?.failure} signUpPath={signUpPathOf(site)} />
+      <UnsubscribeCard token={token} link={link} failure={draft?.failure} />
     </Page>
   )
 }

@@ -83,7 +83,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
           <p className="text-muted">{t('We talked about this on {date}.', { date: dayInWords(day) })}</p>
-          <ProposeTopicLink title={title} next={next} site={await currentSite()}>
+          <ProposeTopicLink title={title} next={next}>
             {t('Propose again')}
           </ProposeTopicLink>
         </Card>

@@ -18,7 +18,6 @@ import { currentActor } from '#lib/http/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { resourceKinds } from '#lib/resources/library/view'
 import { getNextEventAcceptingTopics, getResourcePage } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -93,12 +92,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
                   {t('Open on {website}', { website: displayHostOf(url) ?? '' })}
                 </ButtonLink>
               ) : null}
-              <ProposeTopicLink
-                title={title}
-                next={next}
-                site={await currentSite()}
-                variant={url ? 'secondary' : 'primary'}
-              >
+              <ProposeTopicLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
                 {t('Propose as a topic')}
               </ProposeTopicLink>
             </div>

@@ -15,7 +15,6 @@ import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
-import { perLanguage } from '#lib/language'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory } from '#lib/notes/editing/autosave-and-history'
 import { getNotesForEditor } from '#lib/notes/queries'
@@ -27,14 +26,16 @@ import { begin, writeNotes } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: notes'), robots: { index: false } })
 
-const confirmations = perLanguage(
-  (): Record<string, string> => ({
+function confirmationOf(done: unknown, membersOnly: boolean): string | null {
+  const confirmations: Record<string, string> = {
     saved: t('Saved.'),
     discarded: t('Changes discarded.'),
-    published: t('Published. Everyone can read them now.'),
+    published: membersOnly ? t('Published. All members can read them now.') : t('Published. Everyone can read them now.'),
     'taken-back': t('Unpublished. Only their editors can see them now.'),
-  }),
-)
+  }
+
+  return typeof done === 'string' && Object.hasOwn(confirmations, done) ? (confirmations[done] ?? null) : null
+}
 
 export default async function EditNotesPage({
   params,
@@ -48,7 +49,8 @@ export default async function EditNotesPage({
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
   const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
   const { done, at } = await searchParams
-  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
+  const membersOnly = isMembersOnly(await currentSite())
+  const confirmation = confirmationOf(done, membersOnly)
   return (
     <Page>
       {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
@@ -111,7 +113,7 @@ export default async function EditNotesPage({
         <LinkedInPost
           title={t('Post a recap on LinkedIn')}
           text={recap}
-          membersOnly={isMembersOnly(await currentSite())}
+          membersOnly={membersOnly}
           slug={event.slug}
           // The revision in the URL stops browsers from showing a cached picture of older notes.
           picture={`${paths.notesPicture(event.slug)}?for=linkedin&v=${notes?.revision}`}
