@@ -1,7 +1,5 @@
-import { isMembersOnly } from '#lib/site/view'
-import { currentSite } from '#lib/site/cached-settings'
-import { redirect } from 'next/navigation'
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
@@ -10,6 +8,8 @@ import { Card } from '#components/ui/card.tsx'
 import { env } from '#lib/env'
 import { currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

@@ -59,7 +59,10 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         access={site.access}
         memberCount={memberCount}
       />
-      <Section title={isMembersOnly(site) ? t('Emails and backups') : t('Emails, embeds, and backups')} className="max-w-[46rem] pt-6">
+      <Section
+        title={isMembersOnly(site) ? t('Emails and backups') : t('Emails, embeds, and backups')}
+        className="max-w-[46rem] pt-6"
+      >
         <div className="border-line border-b">
           <CollapsibleFields
             title={t('Automatic emails')}

@@ -30,7 +30,9 @@ function confirmationOf(done: unknown, membersOnly: boolean): string | null {
   const confirmations: Record<string, string> = {
     saved: t('Saved.'),
     discarded: t('Changes discarded.'),
-    published: membersOnly ? t('Published. All members can read them now.') : t('Published. Everyone can read them now.'),
+    published: membersOnly
+      ? t('Published. All members can read them now.')
+      : t('Published. Everyone can read them now.'),
     'taken-back': t('Unpublished. Only their editors can see them now.'),
   }
 
