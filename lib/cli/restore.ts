@@ -8,17 +8,25 @@ import { describeLinksToLocalSite } from '#lib/db/links-to-local-site'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.
 
+// The database was empty, so we can't tell what the site was before.
+const accessNotices = {
+  public:
+    'The restored site is public, as it was in this backup. If you made it for members only since, do that again in Site settings.',
+  members: 'The restored site is for members only.',
+}
+
 await runCommand(async (lifecycle) => {
   const [file, more] = process.argv.slice(2)
   if (!file || more !== undefined)
     throw new Refusal(`Name the backup: ${formatCliCommand('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
   const env = await connectDatabase(lifecycle)
-  const { madeAt, rows, migrated, tokens } = await lifecycle.open(() =>
+  const { madeAt, rows, migrated, tokens, access } = await lifecycle.open(() =>
     restoreBackup(env.directUrl, resolve(home, file)),
   )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
   if (migrated.length > 0) printStep(`applied ${formatCount(migrated.length, 'migration')}`)
+  console.log(`\n${accessNotices[access]}`)
   if (tokens.length > 0) {
     console.log('\nThese access tokens work now. If one was revoked after the backup, revoke it again in Organize:')
     for (const { name, owner } of tokens) console.log(`  - ${name} (${owner})`)

@@ -89,6 +89,9 @@ export function withLibpqTls(url: string): string {
 const logLostConnection = ({ message, code }: Error & { code?: string }) =>
   log().warn({ code, reason: message }, 'a connection to the database was lost')
 
+/** The name of a process's LISTEN connection. A running server always has one, past any pooler. */
+export const listenerName = 'quorum-listen'
+
 /** A single connection, not yet open. When it breaks, its queries reject, and the process does not crash. */
 export function newClient(url: string, name: string): pg.Client {
   return new UtcClient(connectionOptions(url, name)).on('error', logLostConnection)

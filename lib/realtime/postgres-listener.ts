@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { newClient } from '#lib/db/connection'
+import { listenerName, newClient } from '#lib/db/connection'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { singleton } from '#lib/singleton'
@@ -72,7 +72,7 @@ class Listener {
   }
 
   #connect(): void {
-    const client = newClient(env().directUrl, 'quorum-listen')
+    const client = newClient(env().directUrl, listenerName)
     this.#client = client
     client.on('notification', ({ channel, payload }) => {
       for (const subscriber of this.#subscribers.get(channel) ?? []) subscriber.onNotification(payload ?? '')

@@ -1,7 +1,9 @@
 import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
+import { listenerName } from '#lib/db/connection'
 import { BackupError } from '#lib/db/errors'
+import type { SiteAccess } from '#lib/db/generated/client'
 import { unlockAllJobs } from '#lib/db/job-queue-sql'
 import {
   appliedMigrations,
@@ -19,7 +21,13 @@ import { BackupLines } from './line-reader.ts'
  * `migrated` lists the migrations applied after the restore. `tokens` lists the backup's access tokens, which work
  * again even if they were revoked after the backup.
  */
-export type RestoreResult = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
+export type RestoreResult = {
+  madeAt: string
+  rows: number
+  migrated: string[]
+  tokens: RestoredToken[]
+  access: SiteAccess
+}
 type RestoredToken = { name: string; owner: string }
 
 /**
@@ -43,6 +51,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     await migrateJobQueueTables(databaseUrl)
     await client.query('BEGIN')
     await restoreTables(client, file, await listTablesToBackUp(client))
+    if ((await readRestoredAccess(client)) === 'members') await assertNoServerRuns(client)
     await client.query('COMMIT')
   })
   const migrated = await migrate(databaseUrl)
@@ -51,7 +60,28 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     rows: end.rows,
     migrated,
     tokens: await withMigrationLock(databaseUrl, listRestoredAccessTokens),
+    access: await withMigrationLock(databaseUrl, readRestoredAccess),
   }
+}
+
+/** Reads the row as JSON, since the schema of an earlier release lacks the column. */
+async function readRestoredAccess(client: Client): Promise<SiteAccess> {
+  const { rows } = await client.query<{ access: SiteAccess | null }>(
+    `SELECT to_jsonb(site)->>'access' AS "access" FROM public."Site" site`,
+  )
+  return rows[0]?.access ?? 'public'
+}
+
+/** A server remembers that the empty database was public, and would show the restored rows to strangers. */
+async function assertNoServerRuns(client: Client): Promise<void> {
+  const { rowCount } = await client.query(
+    'SELECT FROM pg_catalog.pg_stat_activity WHERE datname = current_database() AND application_name = $1',
+    [listenerName],
+  )
+  if (rowCount)
+    throw new BackupError(
+      'This backup is of a site for members only, and a server is using the database. Nothing was restored. Stop the site and its workers, and try again.',
+    )
 }
 
 async function listRestoredAccessTokens(client: Client): Promise<RestoredToken[]> {

@@ -10,16 +10,19 @@ import { writeBackup } from '#lib/db/backup/backup'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { backupsToKeep, saveAtomically, saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db, transaction } from '#lib/db/client'
+import { newClient } from '#lib/db/connection'
 import { applyMigrations, migrate, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { createSession } from '#lib/people/person/store'
+import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
-import { seedSample } from '#lib/sample/seed'
+import { seedEmptySite, seedSample } from '#lib/sample/seed'
+import { saveAccessSettings } from '#lib/site/store'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
-import { emptyDatabase } from '#tests/support/other-database'
+import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
 
 let folder: string
@@ -89,6 +92,34 @@ it('restores all rows, waiting jobs and sequences', async () => {
   expect(await server(constraints, target)).toEqual(await server(constraints))
   const next = await server(`SELECT graphile_worker.add_job('send-mail', '{}'::json)`, target)
   expect(next).toHaveLength(1)
+})
+
+async function aBackupForMembersOnly(): Promise<string> {
+  await seedEmptySite('Tea')
+  await saveAccessSettings(db(), { access: 'members', memberDomains: ['staff.example.org'] })
+  return (await saveBackup(folder, databaseUrl)).file
+}
+
+it('keeps a site for members only, also when it moves online', async () => {
+  const file = await aBackupForMembersOnly()
+  const target = await emptyDatabase(migrated)
+
+  expect(await restoreBackup(target, file)).toMatchObject({ access: 'members' })
+  await switchDatabase(target)
+  await markLocalMailUnsent()
+
+  expect(await db().site.findMany()).toMatchObject([{ access: 'members', memberDomains: ['staff.example.org'] }])
+})
+
+it('restores no site for members only under a running server, which takes it for public', async () => {
+  const file = await aBackupForMembersOnly()
+  const target = await emptyDatabase(migrated)
+  const listener = newClient(target, 'quorum-listen')
+  await listener.connect()
+
+  await expect(restoreBackup(target, file).finally(() => listener.end())).rejects.toThrow('Stop the site')
+
+  expect(await server('SELECT FROM "Site"', target)).toEqual([])
 })
 
 it('is a consistent snapshot while others write', async () => {

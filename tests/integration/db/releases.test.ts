@@ -65,7 +65,7 @@ function rowCounts(release: string): [table: string, rows: number][] {
 
 const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0']
 
-it.each(releases)('opens a backup of %s with all rows', async (release) => {
+it.each(releases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
   // A restore ends sessions, and forgets the other machine's backups and problems.
   const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
@@ -73,6 +73,7 @@ it.each(releases)('opens a backup of %s with all rows', async (release) => {
   expect(tables.length).toBeGreaterThan(15)
   for (const [table, rows] of tables)
     expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
+  expect(await db().site.findMany()).toMatchObject([{ access: 'public', memberDomains: [] }])
 })
 
 it.each(['0.1.0', '0.2.0'])('keeps the guests, board and notes of %s, and sends its queued emails', async (release) => {
