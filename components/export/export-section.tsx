@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 
-export function ExportSection(): ReactNode {
+export function ExportSection({ membersOnly = false }: { membersOnly?: boolean }): ReactNode {
   return (
     <CollapsibleFields title={tIn('noun', 'Export')} summary={t('Take everything with you')}>
       <p>
@@ -13,7 +13,9 @@ export function ExportSection(): ReactNode {
         )}
       </p>
       <p className="text-muted">
-        {t('Its folder “private” has drafts, people, subscribers and RSVPs. Share only the folder “public”.')}
+        {membersOnly
+          ? t('This site is for members only. Don’t publish any of these files.')
+          : t('Its folder “private” has drafts, people, subscribers and RSVPs. Share only the folder “public”.')}
       </p>
       <p>
         <ButtonLink href={paths.api.export()} variant="secondary" plain>

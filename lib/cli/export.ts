@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { formatCliCommand, home, root } from '#lib/cli/command/data-folder'
@@ -28,6 +29,14 @@ await runCommand(async (lifecycle) => {
   await Promise.allSettled([saving])
   const saved = await lifecycle.open(() => saving)
   if (!saved.ok) throw new Refusal(saved.failure.message)
-  printStep(`${saved.value.toLocaleString('en-US')} files are exported. Open ${join(folder, 'public', 'index.html')}`)
-  printStep(`${join(folder, 'private')} has email addresses and drafts. Don’t publish it.`)
+
+  const { websiteFolders } = await import('#lib/export/community/view-export-files')
+  const isPublic = existsSync(join(folder, websiteFolders.public))
+  const homePage = join(folder, isPublic ? websiteFolders.public : websiteFolders.members, 'index.html')
+  printStep(`${saved.value.toLocaleString('en-US')} files are exported. Open ${homePage}`)
+  printStep(
+    isPublic
+      ? `${join(folder, 'private')} has email addresses and drafts. Don’t publish it.`
+      : 'This site is for members only. Don’t publish any of these files.',
+  )
 })

@@ -44,7 +44,8 @@ export const exportCommunity = operation({
   path: '/api/organize/export',
   tag: 'organizing',
   byToken: true,
-  summary: 'Exports the whole community as a ZIP file: a static site, and drafts and people as CSV and JSON.',
+  summary:
+    'Exports the whole community as a ZIP file: a static site, and drafts and people as CSV and JSON. On a site for members only, all of it is in `private/`.',
   answers: { 200: { files: { 'application/zip': 'text' } } },
   refusals: { 401: ['sign-in-first'], 403: ['organizers-only'], 429: ['too-many'] },
 })

@@ -6,6 +6,9 @@ import { isOutage } from '#lib/db/outage'
 import { log } from '#lib/log'
 import { ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { readSite } from '#lib/site/store'
+import { isMembersOnly } from '#lib/site/view'
+import { defaultSite } from '#lib/site/view-default-site'
 import { slugFrom } from '#lib/slugs'
 import { t } from '#lib/translation/t'
 import { privateFiles } from './private-files.ts'
@@ -13,7 +16,8 @@ import { publicFiles } from './public-files.ts'
 import { saveFilesToFolder } from './save-to-folder.ts'
 import { withDatabaseSnapshot } from './store.ts'
 import { streamZip } from './stream-zip.ts'
-import { readme, type SaveFile } from './view-export-files.ts'
+import { type ExportFile, readmeOf, type SaveFile, websiteFolders } from './view-export-files.ts'
+import { markAsMembersOnly } from './view-members-only.ts'
 
 const recordExport = (actor: Actor | null) =>
   transaction((tx) => recordAuditEntry(tx, actor, { act: 'community-exported', subject: 'site' }))
@@ -43,8 +47,12 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
 /** Passes each file of an export to `save`, all from one database snapshot. The same data gives the same bytes. */
 export function writeExportFiles(save: SaveFile): Promise<void> {
   return withDatabaseSnapshot(async (tx) => {
-    await save({ path: 'README.txt', content: readme() })
-    for await (const file of publicFiles(tx)) await save({ ...file, path: `public/${file.path}` })
-    for await (const file of privateFiles(tx)) await save({ ...file, path: `private/${file.path}` })
+    const site = (await readSite(tx)) ?? defaultSite
+    const saveIn = (folder: string, file: ExportFile) =>
+      save({ ...(isMembersOnly(site) ? markAsMembersOnly(file) : file), path: `${folder}/${file.path}` })
+
+    await save({ path: 'README.txt', content: readmeOf(site.access) })
+    for await (const file of publicFiles(tx, site)) await saveIn(websiteFolders[site.access], file)
+    for await (const file of privateFiles(tx)) await saveIn('private', file)
   })
 }

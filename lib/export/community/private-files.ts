@@ -3,7 +3,16 @@ import { attendanceCount, boardDependentAttendance } from '#lib/events/attendanc
 import { calendarHost } from '#lib/events/calendar/queries'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
-import { type ListName, listNames, manifest, manifestFile, picturePathOf } from './schema.ts'
+import { isMembersOnly } from '#lib/site/view'
+import {
+  exportFormat,
+  formatVersions,
+  type ListName,
+  listNames,
+  manifestFile,
+  picturePathOf,
+  type SiteRecord,
+} from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-private-data.ts'
 import { listEvents, listPages } from './store-public-content.ts'
@@ -18,7 +27,10 @@ const prettyJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = await store.readSiteRecord(tx)
   const logo = await readLogo(tx)
-  yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFileNameOf(logo.type) }) }
+  yield {
+    path: 'site.json',
+    content: prettyJson(site && { ...exportedSettingsOf(site), logo: logo && logoFileNameOf(logo.type) }),
+  }
   if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
   yield* jsonAndPictureFiles(tx)
   yield { path: 'people.csv', content: streamFileFromBatches(store.listPeople(tx), peopleCsv) }
@@ -34,7 +46,14 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   for await (const batch of listPages(tx, 'drafts'))
     yield* batch.map((page) => exportFileOfDraft(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
   // The manifest comes last, so that an incomplete export can't be imported.
-  yield { path: manifestFile, content: prettyJson(manifest) }
+  const version = formatVersions[site?.access ?? 'public']
+  yield { path: manifestFile, content: prettyJson({ format: exportFormat, version }) }
+}
+
+/** A public site's export keeps to the fields of version 1. */
+function exportedSettingsOf(site: Omit<SiteRecord, 'logo'>): object {
+  const { access: _access, memberDomains: _domains, ...ofVersion1 } = site
+  return isMembersOnly(site) ? site : ofVersion1
 }
 
 function exportFileOfDraft(name: string, staticPage: StaticPage): ExportFile {

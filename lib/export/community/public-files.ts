@@ -9,8 +9,8 @@ import { paths } from '#lib/paths'
 import { listLatestTopicsWithItems } from '#lib/resources/first-page'
 import { listStartHere } from '#lib/resources/library/start-here'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
-import { readLogo, readSite, readSiteTexts } from '#lib/site/store'
-import { defaultSite } from '#lib/site/view-default-site'
+import { readLogo, readSiteTexts } from '#lib/site/store'
+import type { SiteView } from '#lib/site/view'
 import { picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public-content.ts'
@@ -31,9 +31,8 @@ import {
 } from './view-static-pages.ts'
 import { staticStylesheetOf } from './view-stylesheet.ts'
 
-/** The files of public/: a static site with what visitors see. */
-export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
-  const site = (await readSite(tx)) ?? defaultSite
+/** The files of a static site with what is published: for visitors, or on a site for members only, for members. */
+export async function* publicFiles(tx: Tx, site: SiteView): AsyncGenerator<ExportFile> {
   const texts = await readSiteTexts(tx)
   const logo = await readLogo(tx)
   const events = await store.listPublicEventSummaries(tx)

@@ -15,7 +15,7 @@ import { resourceKindOrder } from '#lib/resources/library/view'
 import { type EntryKind, entryKinds } from '#lib/resources/library/view-library-page'
 import { stageOrder } from '#lib/resources/tags/view'
 import { type boardRules, mapBoardSettings } from '#lib/site/schema-board-defaults'
-import { siteTextKeys } from '#lib/site/view'
+import { type SiteAccess, siteAccesses, siteTextKeys } from '#lib/site/view'
 import { storedSlug } from '#lib/slugs'
 import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text'
 import { tLater } from '#lib/translation/t'
@@ -23,8 +23,12 @@ import { tLater } from '#lib/translation/t'
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
 // people are identified by email address. The limits are wider than in forms, since older data must pass too.
 
-/** Raise `version` if an earlier release would misread the files. New fields need a default, for older exports. */
-export const manifest = { format: 'quorum-export', version: 1 } as const
+export const exportFormat = 'quorum-export'
+/**
+ * Raise a version if an earlier release would misread the files, as 0.6.0 would publish a site for members only. New
+ * fields need a default, for older exports.
+ */
+export const formatVersions = { public: 1, members: 2 } as const satisfies Record<SiteAccess, number>
 export const manifestFile = 'quorum.json'
 
 const shortText = storableText(600)
@@ -101,6 +105,12 @@ export const siteRecord = z.object({
   topics: list,
   ...exportedBoardRules,
   mutedReminders: list,
+  /** Only the export of a site for members only has the next two fields. */
+  access: z.enum(siteAccesses).default('public'),
+  memberDomains: z
+    .array(shortText.regex(/^[\da-z.-]+$/))
+    .max(1000)
+    .optional(),
   logo: shortText.regex(/^logo\.[a-z]+$/).nullable(),
 })
 export type SiteRecord = z.output<typeof siteRecord>
@@ -383,7 +393,7 @@ export const sqlTables = {
   pictures: 'Picture',
 } as const satisfies Record<ListName, string>
 
-/** The path of a picture, below public/ or private/. */
+/** The path of a picture, below the website's folder or private/. */
 export function picturePathOf(pictureId: string, size: 'large' | 'small' = 'large'): string {
   return `pictures/${pictureId}${size === 'small' ? '.small' : ''}.webp`
 }

@@ -1,3 +1,4 @@
+import type { SiteAccess } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 /** A file of an export. Its path uses forward slashes. Long files are streamed in chunks. */
@@ -6,13 +7,28 @@ export type ExportFile = { path: string; content: string | Uint8Array | AsyncIte
 /** Saves one file. It resolves once the content has been read, and only then is the next file generated. */
 export type SaveFile = (file: ExportFile) => Promise<void>
 
-/** The README.txt of an export, for someone who finds the export years later. */
-export const readme = (): string => `${t("This is an export of a community's website, made by Quorum.")}
+/** Where an export has the static site. */
+export const websiteFolders = { public: 'public', members: 'private/website' } satisfies Record<SiteAccess, string>
 
-public/   ${t('The website as files. Open index.html in a browser, or put the folder on any web server.')}
+const readmeOpenings: Record<SiteAccess, () => string> = {
+  public:
+    () => `public/   ${t('The website as files. Open index.html in a browser, or put the folder on any web server.')}
           ${t('Each page is also there as Markdown, and calendar.ics has the events.')}
 
-private/  ${t("Personal data and drafts. Don't publish this folder.")}
+private/  ${t("Personal data and drafts. Don't publish this folder.")}`,
+
+  members: () => `${t('This site is for members only. Don’t publish any of these files.')}
+
+private/  ${t('website/ has the website as files. Open its index.html in a browser.')}
+          ${t('Each page is also there as Markdown, and calendar.ics has the events.')}`,
+}
+
+/** The README.txt of an export, for someone who finds the export years later. */
+export const readmeOf = (
+  access: SiteAccess,
+): string => `${t("This is an export of a community's website, made by Quorum.")}
+
+${readmeOpenings[access]()}
           ${t('people.csv, subscribers.csv and rsvps.csv open in a spreadsheet. Mind the column "state" before you email anyone.')}
           ${t('drafts/ has what was not published. The JSON files have everything, for programs.')}
 

@@ -15,11 +15,11 @@ import { fillInTagDefinitions } from '#lib/resources/tags/tags'
 import { convertPicture } from '#lib/site/pictures/queries'
 import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'
 import { createPicture, isPictureStored } from '#lib/site/pictures/store'
-import { readSiteTexts, saveLogo, saveSiteText } from '#lib/site/store'
+import { readSiteTexts, saveAccessSettings, saveLogo, saveSiteText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { renderExportedText, toRowBatches } from './render-exported-text.ts'
-import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
+import { domainWarningsOf, emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import { presumedSeriesPrivacyOf } from './rules-series-privacy.ts'
 import * as store from './store.ts'
 import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
@@ -40,7 +40,6 @@ export async function importCommunity(
   if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
   const retired = await findDeletedOrChangedEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
-  const problems = peopleWarningsOf(community.lists, retired.size, file)
   const known = await findExistingKeys(tx, community)
   const verdicts = wanted.map((one) =>
     one.outcome === 'new' && known.has(one.item.key) ? { ...one, outcome: 'known' as const } : one,
@@ -48,6 +47,10 @@ export async function importCommunity(
   const unwanted = new Set([...known, ...wanted.flatMap(({ item, outcome }) => (outcome === 'new' ? [] : item.key))])
   const isNew = (key: string) => !unwanted.has(key)
   const added = [...community.rows.map(({ key }) => key), community.peopleKey].filter(isNew)
+  const problems = [
+    ...domainWarningsOf(isNew(importKeyOf.site) ? community.site : null, file),
+    ...peopleWarningsOf(community.lists, retired.size, file),
+  ]
   if (dryRun || added.length === 0) return { verdicts, problems }
   await insertCommunityRecords(tx, community, isNew, onProgress)
   await recordImportedKeys(tx, added)
@@ -87,8 +90,10 @@ async function insertCommunityRecords(
   }
   if (community.site && isNew(importKeyOf.site)) {
     const logo = community.logo && (await readExportedPicture(community.logo))
-    const { logo: _file, ...settings } = community.site
+    // `access` is left out, so that no import opens a site.
+    const { logo: _file, access: _access, memberDomains, ...settings } = community.site
     await store.replaceSiteSettings(tx, settings)
+    if (memberDomains) await saveAccessSettings(tx, { memberDomains })
     await saveLogo(tx, logo, new Date())
     // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import {
+  exportFormat,
+  formatVersions,
   type ListName,
   type Lists,
   listNames,
-  manifest,
   manifestFile,
   optionalLists,
   picturePathOf,
@@ -61,16 +62,20 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   }
 }
 
+/** Without the setting, such an export would pass for that of a public site. */
+const membersOnlySiteRecord = siteRecord.extend({ access: z.literal('members') })
+
 async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
-  const manifestSchema = z.object({ format: z.literal(manifest.format), version: z.int() })
+  const manifestSchema = z.object({ format: z.literal(exportFormat), version: z.int() })
   const { version } = await readValidatedJson(fileOf(manifestFile), manifestSchema)
-  if (version > manifest.version)
+  if (version > Math.max(...Object.values(formatVersions)))
     return refuseImportOfFile({
       file: fileOf(manifestFile).path,
       line: null,
       message: t('This export is from a newer version of Quorum. Upgrade this site, then import it.'),
     })
-  const site = await readValidatedJson(fileOf('site.json'), siteRecord.nullable())
+  const siteSchema = version === formatVersions.members ? membersOnlySiteRecord : siteRecord.nullable()
+  const site = await readValidatedJson(fileOf('site.json'), siteSchema)
   const read = new Map<ListName, List>()
   for (const name of listNames) read.set(name, await readRecordList(fileOf(`${name}.json`), recordSchemas[name]))
   const lists = Object.fromEntries([...read].map(([name, list]) => [name, list.records])) as Lists

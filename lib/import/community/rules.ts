@@ -4,8 +4,9 @@ import { dayInWords } from '#lib/export/community/view-static-pages'
 import type { ExportRow, ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
 import { textLabels } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { importKeyOf } from './view.ts'
+import { type CommunityPlan, importKeyOf } from './view.ts'
 
 const statusWords = perLanguage(() => ({ draft: t('Draft'), cancelled: t('Canceled'), published: null }))
 
@@ -88,6 +89,16 @@ export function peopleWarningsOf(lists: Lists, retired: number, file: string): P
     organizers.length > 0 &&
       t('Unless they have an account here, these become organizers: {emails}.', { emails: organizers.join(', ') }),
   ].flatMap((message) => (message ? { file, line: null, message } : []))
+}
+
+export const isMembersOnlyExport = ({ site }: CommunityPlan): boolean => site !== null && isMembersOnly(site)
+
+/** Says who may join once these settings are the site's. */
+export function domainWarningsOf(site: SiteRecord | null, file: string): Problem[] {
+  if (!site?.memberDomains?.length) return []
+
+  const domains = site.memberDomains.join(', ')
+  return [{ file, line: null, message: t('Anyone with an email address at {domains} can join.', { domains }) }]
 }
 
 /** The unique keys of each list in an export. The fields of a compound key are separated by spaces. */

@@ -28,6 +28,14 @@ export async function isSiteEmpty(tx: Tx): Promise<boolean> {
   return row?.bare ?? false
 }
 
+/** Whether the site has no subscribers, and no people but its organizers. */
+export async function hasOnlyOrganizers(tx: Tx): Promise<boolean> {
+  const [row] = await tx.$queryRaw<{ alone: boolean }[]>`
+    SELECT NOT EXISTS (SELECT "email" FROM "Person" UNION SELECT "email" FROM "Subscription"
+                       EXCEPT SELECT "email" FROM "Person" WHERE "role" = 'organizer') AS "alone"`
+  return row?.alone ?? false
+}
+
 /** The ids of the exported series, events, resources and pages that the site already has, even under another id. */
 export async function findExistingIds(tx: Tx, { series, events, resources, pages }: Lists): Promise<Set<string>> {
   const given = (rows: readonly object[], fields: string[]) =>
@@ -68,8 +76,16 @@ export async function readPersonIds(tx: Tx): Promise<Map<string, string>> {
   return new Map(people.map(({ id, email }) => [email, id]))
 }
 
+/** Keeps a form that was opened earlier from saving the settings that it shows. */
+export async function outdateSettingsForms(tx: Tx): Promise<void> {
+  await tx.site.updateMany({ data: { revision: { increment: 1 }, updatedAt: new Date() } })
+}
+
 /** Replaces the site's settings. If the site was not set up yet, its setup stage becomes `starting`. */
-export async function replaceSiteSettings(tx: Tx, site: Omit<SiteRecord, 'logo'>): Promise<void> {
+export async function replaceSiteSettings(
+  tx: Tx,
+  site: Omit<SiteRecord, 'logo' | 'access' | 'memberDomains'>,
+): Promise<void> {
   await tx.site.upsert({
     where: { id: 1 },
     create: { ...site, stage: 'starting' },

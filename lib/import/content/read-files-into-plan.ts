@@ -1,5 +1,5 @@
 import { findExportRootFolder, readExport } from '#lib/import/community/quorum-export'
-import { peopleWarningsOf } from '#lib/import/community/rules'
+import { isMembersOnlyExport, peopleWarningsOf } from '#lib/import/community/rules'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decodeText } from '#lib/import/files/decode-text'
 import { catchUnreadableError, refuseImportOfFile, UnreadableError } from '#lib/import/files/unreadable-file-errors'
@@ -84,7 +84,14 @@ async function planImportOfExport(source: Source, root: string, options: ImportO
   const beside = source.files.some(({ path }) => !path.startsWith(root))
     ? [{ file, line: null, message: t('We read only this export. Import the files beside it on their own.') }]
     : []
-  const exported = { community, verdicts, file, remarks: peopleWarningsOf(community.lists, 0, file) }
+  const message = t(
+    'This export is from a site for members only. A new site becomes one too, and a public site in use refuses it.',
+  )
+  const remarks = [
+    ...(isMembersOnlyExport(community) ? [{ file, line: null, message }] : []),
+    ...peopleWarningsOf(community.lists, 0, file),
+  ]
+  const exported = { community, verdicts, file, remarks }
   return ok({ ...emptyPlanOf(source), exported, problems: [...source.problems, ...beside] })
 }
 

@@ -1,4 +1,5 @@
 import { localDateOf } from '#lib/dates'
+import { membersOnlyTag } from '#lib/export/community/view-members-only'
 import type { Item, PlannedEvent, Problem } from '#lib/import/planned-item-types'
 import { t } from '#lib/translation/t'
 import type { FrontMatter } from './front-matter.ts'
@@ -31,6 +32,12 @@ export function privacyReasonOfName(name: string): string | null {
   if (!/^_(?!index\b)/i.test(name)) return null
 
   return t('This file’s name begins with “_”, so nothing of it becomes public.')
+}
+
+export function privacyReasonOfHtml(html: string): string | null {
+  if (!html.includes(membersOnlyTag)) return null
+
+  return t('This file is from a site for members only, so nothing of it becomes public.')
 }
 
 /**

@@ -6,7 +6,7 @@ import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
-import { extractPrivacyReason, privacyReasonOfName } from './keep-private-files-unpublished.ts'
+import { extractPrivacyReason, privacyReasonOfHtml, privacyReasonOfName } from './keep-private-files-unpublished.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse-into-blocks.ts'
 import { lineOf, textOf } from './syntax-tree-helpers.ts'
 import {
@@ -90,7 +90,8 @@ export async function parseDocument(
   const name = baseNameOf(reading.file)
   // In a vault, an underscore only sorts a note to the top.
   const reasonOfName = reading.inVault ? null : privacyReasonOfName(name)
-  const reason = extractPrivacyReason(data, [name, ...top], reading.now) ?? reasonOfName
+  const reasonOfTag = isHtml ? privacyReasonOfHtml(body) : null
+  const reason = extractPrivacyReason(data, [name, ...top], reading.now) ?? reasonOfName ?? reasonOfTag
   if (reason) reading.markPrivate(reason)
   return { data, body, blocks, root: buildSectionTree(blocks), reading, variableLines }
 }

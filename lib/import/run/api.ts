@@ -16,7 +16,7 @@ export const runImport = operation({
   refusals: {
     403: ['organizers-only'],
     404: ['no-such-event'],
-    409: ['event-not-published', 'event-over', 'rsvps-closed', 'board-closed', 'board-full'],
+    409: ['event-not-published', 'event-over', 'rsvps-closed', 'board-closed', 'board-full', 'site-is-public'],
     413: ['list-too-large', 'import-too-large'],
     422: ['unreadable-file', 'no-addresses', 'no-such-column', 'no-such-value', 'consent-needed', 'answer-needed'],
     429: ['too-many'],

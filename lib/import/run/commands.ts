@@ -3,6 +3,12 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { importCommunity } from '#lib/import/community/commands'
+import {
+  checkSiteForMembersExport,
+  checkSiteIsStillClosed,
+  closeSiteBeforeImport,
+} from '#lib/import/community/commands-members-only'
+import { isMembersOnlyExport } from '#lib/import/community/rules'
 import { importItems } from '#lib/import/content/commands'
 import { readFilesIntoItems } from '#lib/import/content/read-files-into-items'
 import { type Plan, readFilesIntoPlan } from '#lib/import/content/read-files-into-plan'
@@ -66,6 +72,13 @@ export async function importOpenedFiles(
   }
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
+
+  const isForMembers = plan.exported !== undefined && isMembersOnlyExport(plan.exported.community)
+  if (isForMembers) {
+    const prepared = await prepareSiteForMembersExport(actor, plan, options)
+    if (!prepared.ok) return prepared
+  }
+
   const applyPlan = async (tx: Tx): Promise<Result<Comparison>> => {
     if (plan.exported) return ok(await importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress))
     if (plan.people) return importPeople(tx, plan.people.entries, options, onProgress)
@@ -78,11 +91,23 @@ export async function importOpenedFiles(
     const report = reportOf(plan, compared.value)
     if (!options.dryRun && report.counts.new > 0)
       await recordAuditEntry(tx, actor, auditEntryOf(plan, options, report.counts.new))
-    return ok(report)
+
+    const mayCommit = isForMembers && !options.dryRun ? await checkSiteIsStillClosed(tx) : ok(null)
+    return mayCommit.ok ? ok(report) : mayCommit
   }
   const result = await catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
   if (plan.exported) await loadSiteLanguage()
   return result
+}
+
+/** Closes an empty site, except in a dry run, and says so first among the plan's remarks. */
+async function prepareSiteForMembersExport(actor: Actor | null, plan: Plan, { dryRun }: ImportOptions) {
+  const prepared = await (dryRun ? checkSiteForMembersExport() : closeSiteBeforeImport(actor, timeout))
+  if (!prepared.ok || !prepared.value.closesSite) return prepared
+
+  const message = t('This export is from a site for members only. This site becomes one too.')
+  plan.problems.unshift({ file: plan.exported?.file ?? '', line: null, message })
+  return prepared
 }
 
 function checkNoOpenImportQuestions({ questions }: Plan): Result<null> {

@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import { exportToFolder } from '#lib/export/community/commands'
+import { seedEmptySite } from '#lib/sample/seed'
+import { saveAccessSettings } from '#lib/site/store'
 import { databaseUrl } from '#tests/support/database'
 import { anEvent } from '#tests/support/factories'
 import { rowsOf } from '#tests/support/rows'
@@ -28,6 +30,24 @@ it('exports into the folder where it was typed, once', async () => {
   expect(readFileSync(join(folder, `ours/public/events/${slug}.md`), 'utf8')).toContain('# Spring Tea')
   expect(run()).toMatchObject({ status: 1, stderr: expect.stringContaining('is not empty') })
   expect(await db().auditEntry.findMany()).toMatchObject([{ act: 'community-exported', actorId: null }])
+})
+
+it('exports a site for members only without public/, and never beside an earlier one', async () => {
+  await seedEmptySite('Tea')
+  const folder = mkdtempSync(join(tmpdir(), 'quorum-export-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  await exportToFolder(join(folder, 'earlier'))
+  await saveAccessSettings(db(), { access: 'members' })
+
+  const { stdout } = spawnSync(process.execPath, ['lib/cli/export.ts', join(folder, 'ours')], {
+    encoding: 'utf8',
+    env: { NODE_ENV: 'test', PATH: process.env.PATH, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
+  })
+
+  expect(stdout).toContain(join(folder, 'ours/private/website/index.html'))
+  expect(stdout).toContain('for members only')
+  expect(readdirSync(join(folder, 'ours')).sort()).toEqual(['README.txt', 'private'])
+  expect(await exportToFolder(join(folder, 'earlier'))).toMatchObject({ failure: { code: 'folder-unusable' } })
 })
 
 it('exports although the database’s disk has no room for the audit entry', async () => {

@@ -182,7 +182,7 @@ it('refuses a damaged export with file, line and cause, and saves nothing', asyn
   const files = await movedOut()
   const before = await fingerprint(databaseUrl)
   const damages: [name: string, change: (text: string) => string | null, message: RegExp][] = [
-    ['quorum.json', (text) => text.replace('1', '2'), /newer version of Quorum/],
+    ['quorum.json', (text) => text.replace('1', '3'), /newer version of Quorum/],
     ['rsvps.json', () => null, /^private\/rsvps\.json: This file is missing/],
     ['events.json', (text) => text.slice(0, 100), /^private\/events\.json.*damaged or cut off/],
     [
