@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { unzipSync, zipSync } from 'fflate'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
 import { z } from 'zod'
 import { db } from '#lib/db/client'
 import { waitForAllServers } from '#lib/db/site-access'
@@ -14,6 +14,8 @@ import { databaseUrl, resetDatabase } from '#tests/support/database'
 import { fingerprint, tablesThatHold } from '#tests/support/dump'
 import { aMember, anEvent, aPerson, codeOf, valued } from '#tests/support/factories'
 
+vi.hoisted(() => vi.resetModules())
+afterAll(() => void vi.resetModules())
 vi.mock('#lib/db/site-access', async (original) => ({ ...(await original<object>()), waitForAllServers: vi.fn() }))
 afterEach(() => vi.mocked(waitForAllServers).mockReset())
 
