@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 
-export function ExportSection({ membersOnly = false }: { membersOnly?: boolean }): ReactNode {
+export function ExportSection({ membersOnly }: { membersOnly: boolean }): ReactNode {
   return (
     <CollapsibleFields title={tIn('noun', 'Export')} summary={t('Take everything with you')}>
       <p>

@@ -73,7 +73,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
           </CollapsibleFields>
           {isMembersOnly(site) ? null : <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />}
           <BackupSection {...backups} zone={site.timeZone} />
-          <ExportSection />
+          <ExportSection membersOnly={isMembersOnly(site)} />
         </div>
       </Section>
     </Page>
