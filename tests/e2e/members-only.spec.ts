@@ -159,9 +159,9 @@ async function saveSeat() {
   await press(phone, guestWords.saveSeat)
   await expectSeatSaved(phone)
 
-  await pressInMail(phone, await ivan.mail(/seat is saved/), /^Propose a topic/)
+  await pressInMail(phone, await ivan.mail(/seat is saved/), /^See the topics/)
   await signIn(ivan, phone)
-  await expect(phone).toHaveURL(/\/board(#propose)?$/)
+  await expect(phone).toHaveURL(/\/board$/)
   await propose(phone, topic)
 }
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { actionRows } from '#tests/support/roles/actions'
-import { act, actionIds, pageBeside } from '#tests/support/roles/ask'
+import { act, actionIds, ask, pageBeside } from '#tests/support/roles/ask'
 import { openToStrangers } from '#tests/support/roles/open-to-strangers'
 import { pageRows } from '#tests/support/roles/pages'
 import { routeRows } from '#tests/support/roles/routes'
@@ -195,6 +195,15 @@ test('a member reads every page and route as before, privately, except what is m
   ).toEqual([])
   expect(missing).toHaveLength(11)
 })
+
+test.each(['events/[slug]/rsvps', 'events/[slug]/notes-requests', 'offers', 'subscriptions'])(
+  'a member can’t send the form %s for another address',
+  async (route) => {
+    const { at, send } = routeRows[`POST api/${route}/route.ts`]
+
+    expect(await ask(siteUrl + at(world), world.cookies.attendee, send(world, 'attendee'))).toBe('own-address-only')
+  },
+)
 
 test('the subscribe page leads a member to their settings', async () => {
   const answer = await get(`${siteUrl}/subscribe`, world.cookies.attendee)

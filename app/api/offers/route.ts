@@ -4,6 +4,7 @@ import { paths } from '#lib/paths'
 import { offerSomething } from '#lib/people/api'
 import { submitOffer } from '#lib/people/offers/commands'
 import { isOfferKind } from '#lib/people/offers/view-forms'
+import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**
@@ -18,6 +19,9 @@ export const POST = handleForm(
     back: (_params, { kind, side }) => (isOfferKind(kind) ? paths.getInvolvedAs(kind, { side }) : paths.getInvolved()),
   },
   async ({ actor, body, address }) => {
+    const allowed = await checkFormAddress(actor, body.email)
+    if (!allowed.ok) return allowed
+
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const sent = await submitOffer(actor, body)

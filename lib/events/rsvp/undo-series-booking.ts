@@ -10,6 +10,7 @@ import { isPublishedEvent } from '#lib/events/rules-status'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { findRsvp } from '#lib/events/store'
 import { isId } from '#lib/ids'
+import { mayJoin } from '#lib/people/person/membership'
 import { findPerson, lockPerson } from '#lib/people/person/store'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -39,7 +40,7 @@ async function findBookingByToken(tx: Tx, text: string): Promise<Booking | null>
   const [seriesId = '', time = '', ...rest] = text.split('.')
   const token = readToken(rest.join('.'))
   const person = token && (await findPerson(tx, token.id))
-  if (!person || !isId(seriesId)) return null
+  if (!person || !isId(seriesId) || !(await mayJoin(tx, person.email))) return null
 
   const booking = { seriesId, personId: person.id, email: person.email, bookedAt: new Date(parseInt(time, 36)) }
   return checkToken(token, tokenScopeOf(booking), new Date()) === 'good' ? booking : null

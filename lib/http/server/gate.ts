@@ -1,9 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { actorOfToken, bearerToken } from '#lib/auth/access-token'
+import { readCookie } from '#lib/auth/cookies'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { isSiteClosed } from '#lib/db/site-access'
 import { env } from '#lib/env'
-import type { RequestContext } from '#lib/http/request-context'
+import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import { paths } from '#lib/paths'
 import { sendNotFound, sendSignInFirst, sendUnavailable } from './gate-answers.ts'
@@ -12,16 +13,15 @@ import { isOffPath, isOpenPath } from './gate-paths.ts'
 // The one gate of a site for members only. Every request passes it before the page cache and any route, also those that
 // the site sends to itself. See docs/internals.md.
 
-/** `public`: anyone may have the answer. `private`: only members may. `answered`: the gate has sent the answer. */
-export type GateResult = 'public' | 'private' | 'answered'
+/** Why a request may go on: it needs no member on any site, the site is public, or it is a member's. Or it may not. */
+export type GateResult = 'open' | 'public-site' | 'member' | 'answered'
 
 const isRead = ({ method }: IncomingMessage) => method === 'GET' || method === 'HEAD'
 
 /** Any page runs any server action, so a page is open only for reading. */
 const mayBeServerAction = (request: IncomingMessage) => !isRead(request) && !isApiUrl(request.url ?? '/')
 
-/** Whether a request needs no member, on any site. */
-export function isOpenRequest(request: IncomingMessage, { loopback }: Pick<RequestContext, 'loopback'>): boolean {
+function isOpenRequest(request: IncomingMessage, { loopback }: Pick<RequestContext, 'loopback'>): boolean {
   const path = pathOf(request.url ?? '/')
   if (!mayBeServerAction(request)) return isOpenPath(path)
 
@@ -29,26 +29,34 @@ export function isOpenRequest(request: IncomingMessage, { loopback }: Pick<Reque
   return path === paths.welcome() && env().mode === 'local' && loopback
 }
 
-/** Decides about a request that isn't open, and answers it if it may not go on. */
+/** Decides about a request, and answers it if it may not go on. */
 export async function passGate(request: IncomingMessage, context: RequestContext): Promise<GateResult> {
-  const { response } = context
+  if (isOpenRequest(request, context)) return 'open'
 
   try {
-    if (!(await isSiteClosed())) return 'public'
-
-    const isMember = (await findMemberId(request)) !== null
-    if (isMember && !isOffPath(pathOf(request.url ?? '/'))) {
-      keepPrivate(response)
-      return 'private'
-    }
-
-    if (isMember) sendNotFound(request, response)
-    else sendSignInFirst(request, response)
+    return (await isSiteClosed()) ? await passClosedSite(request, context) : 'public-site'
   } catch (error) {
-    await sendUnavailable(request, context, error)
+    await withRequestContext(context, () => sendUnavailable(request, context, error))
+    return 'answered'
+  }
+}
+
+async function passClosedSite(request: IncomingMessage, context: RequestContext): Promise<GateResult> {
+  const { response } = context
+  const isMember = (await findMemberId(request)) !== null
+
+  if (isMember && !isOffPath(pathOf(request.url ?? '/'))) {
+    keepPrivate(response)
+    return 'member'
   }
 
+  withRequestContext(context, () => (isMember ? sendNotFound : sendSignInFirst)(request, response))
   return 'answered'
+}
+
+/** Whether a request has neither a session cookie nor an access token, which needs no query to find out. */
+export function hasNoCredentials(request: IncomingMessage): boolean {
+  return !readCookie(headerOf(request, 'cookie'), 'session') && !bearerToken(headerOf(request, 'authorization'))
 }
 
 /** The person behind a request's session or access token. A seat's or guest's cookie doesn't count. */
@@ -61,7 +69,7 @@ export async function findMemberId(request: IncomingMessage): Promise<string | n
   return owner?.kind === 'member' ? owner.id : null
 }
 
-/** Keeps the answer out of shared caches, whatever its route says. */
+/** Keeps the answer out of shared caches, by rewriting the Cache-Control that its route has set. */
 function keepPrivate(response: ServerResponse): void {
   const { writeHead } = response
 

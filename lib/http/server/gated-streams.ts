@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import { isSiteClosed } from '#lib/db/site-access'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/notify-and-listen'
-import { findMemberId } from './gate.ts'
+import { findMemberId, hasNoCredentials } from './gate.ts'
 
 const newStreamsEveryMs = 1_000
 /** Sessions also expire, and access tokens are revoked, without a notification. */
@@ -52,14 +52,25 @@ export class GatedStreams {
   }
 
   async #cutOffStrangers(): Promise<void> {
-    if (this.#isChecking || this.#members.size === 0) return
+    try {
+      if (this.#members.size === 0 || !(await isSiteClosed())) return
+
+      // These need no query, so they don't wait behind those of members.
+      for (const response of this.#members.keys()) if (hasNoCredentials(response.req)) response.destroy()
+      await this.#checkOneByOne()
+    } catch (error) {
+      // The next round comes in a second, so a higher level would fill the log during an outage.
+      log().debug({ err: error }, 'could not check the open streams')
+    }
+  }
+
+  /** One query at a time, so that a full room doesn't take all of the pool's connections. */
+  async #checkOneByOne(): Promise<void> {
+    if (this.#isChecking) return
     this.#isChecking = true
 
     try {
-      if (!(await isSiteClosed())) return
       for (const [response, id] of this.#members) if (id === null) await this.#check(response)
-    } catch (error) {
-      log().debug({ err: error }, 'could not check the open streams; trying again')
     } finally {
       this.#isChecking = false
     }

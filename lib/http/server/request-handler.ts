@@ -20,7 +20,7 @@ import { bufferPage } from './buffer-page.ts'
 import { allowedMethodsOf, checkRequest, type RequestCheckSettings } from './check-request.ts'
 import { closeIfBodyUnread } from './close-on-unread-body.ts'
 import { errorBodyFor } from './error-and-redirect-pages.ts'
-import { isOpenRequest, passGate } from './gate.ts'
+import { passGate } from './gate.ts'
 import type { GatedStreams } from './gated-streams.ts'
 import type { Verdict } from './host-and-path-checks.ts'
 import { correctNextErrorStatuses } from './next-error-statuses.ts'
@@ -59,22 +59,27 @@ export function makeRequestHandler(
   /** Takes a request through the gate to its route. Only pages wait in the render queue, unless the cache has them. */
   async function answer(request: IncomingMessage, context: RequestContext, isInternal: boolean): Promise<void> {
     const { response } = context
-    const isOpen = isOpenRequest(request, context)
 
-    const passed = isOpen ? 'public' : await withRequestContext(context, () => passGate(request, context))
+    const passed = await passGate(request, context)
     if (passed === 'answered' || response.writableEnded) return
 
     if (isApiUrl(request.url ?? '/')) {
       // Any GET of the API may be a stream.
-      if (!isOpen && request.method === 'GET') streams?.add(response)
+      if (passed !== 'open' && request.method === 'GET') streams?.add(response)
       return begin(request, context)
     }
 
     // An internal request skips the queue: the request that caused it already has a slot.
     if (isInternal) return begin(request, context)
 
-    if (passed === 'public' && (await cache?.answer(request, context))) return
-    renderQueue.enqueue({ request, response, begin: () => begin(request, context) })
+    if (passed !== 'member' && (await cache?.answer(request, context))) return
+
+    const beginInTurn = async () => {
+      // The site may have been closed while the request waited.
+      if (passed === 'public-site' && (await passGate(request, context)) === 'answered') return
+      await begin(request, context)
+    }
+    renderQueue.enqueue({ request, response, begin: beginInTurn })
   }
 
   return (request, response) => {

@@ -21,11 +21,12 @@ const siteIsPublic = () =>
     ),
   )
 
-const isForMembers = async (tx: Tx) => isMembersOnly((await readSite(tx)) ?? defaultSite)
+/** Reads the row, not the server's memory, since the callers hold its lock. */
+const isSiteRowClosed = async (tx: Tx) => isMembersOnly((await readSite(tx)) ?? defaultSite)
 
 /** Whether this site has to be closed for such an export. Refuses if it is public and in use. */
 export async function checkSiteForMembersExport(tx: Tx = db()): Promise<Result<{ closesSite: boolean }>> {
-  if (await isForMembers(tx)) return ok({ closesSite: false })
+  if (await isSiteRowClosed(tx)) return ok({ closesSite: false })
 
   // People count, since anyone could join the public site, and would then read the export as a member.
   const isUnused = (await store.isSiteEmpty(tx)) && (await store.hasOnlyOrganizers(tx))
@@ -61,5 +62,5 @@ async function closeSite(tx: Tx, actor: Actor | null): Promise<void> {
 /** Refuses if someone has opened the site during the import. Call it last: its lock blocks other requests until commit. */
 export async function checkSiteIsStillClosed(tx: Tx): Promise<Result<null>> {
   await lockSite(tx)
-  return (await isForMembers(tx)) ? ok(null) : siteIsPublic()
+  return (await isSiteRowClosed(tx)) ? ok(null) : siteIsPublic()
 }

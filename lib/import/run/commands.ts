@@ -73,8 +73,8 @@ export async function importOpenedFiles(
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
 
-  const isForMembers = plan.exported !== undefined && isMembersOnlyExport(plan.exported.community)
-  if (isForMembers) {
+  const isFromClosedSite = plan.exported !== undefined && isMembersOnlyExport(plan.exported.community)
+  if (isFromClosedSite) {
     const prepared = await prepareSiteForMembersExport(actor, plan, options)
     if (!prepared.ok) return prepared
   }
@@ -92,7 +92,7 @@ export async function importOpenedFiles(
     if (!options.dryRun && report.counts.new > 0)
       await recordAuditEntry(tx, actor, auditEntryOf(plan, options, report.counts.new))
 
-    const mayCommit = isForMembers && !options.dryRun ? await checkSiteIsStillClosed(tx) : ok(null)
+    const mayCommit = isFromClosedSite && !options.dryRun ? await checkSiteIsStillClosed(tx) : ok(null)
     return mayCommit.ok ? ok(report) : mayCommit
   }
   const result = await catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))

@@ -41,7 +41,9 @@ const allPeopleSql = Prisma.sql`(
     FROM "Person" p FULL JOIN "Subscription" s USING ("email")) p`
 
 const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
-  everybody: Prisma.sql`p."removedAt" IS NULL AND (p."role" <> 'subscriber' OR p."subscribed")`,
+  // On a site for members only, a former subscriber can still sign in, so organizers must see them.
+  everybody: Prisma.sql`p."removedAt" IS NULL
+    AND (p."role" <> 'subscriber' OR p."subscribed" OR EXISTS (SELECT FROM "Site" WHERE "access" = 'members'))`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
   subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
   unsubscribed: Prisma.sql`p."endedAt" IS NOT NULL`,
@@ -58,7 +60,7 @@ async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
 
 /**
  * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
- * similar names. The filter `everybody` includes former subscribers only during a search.
+ * similar names. During a search, the filter `everybody` includes former subscribers on any site.
  */
 export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql): Promise<PeoplePage> {
   const { search, show } = query

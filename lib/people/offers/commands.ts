@@ -3,7 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { listOrganizerEmails } from '#lib/people/manage/store'
-import { checkFormAddress, checkMayJoin } from '#lib/people/person/membership'
+import { checkMayJoin } from '#lib/people/person/membership'
 import { personBlockedError } from '#lib/people/person/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/person/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -26,9 +26,6 @@ function offerFormAnswersOf(input: OfferInput): Record<string, string> {
  */
 export async function submitOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input
-  const allowed = await checkFormAddress(actor, email)
-  if (!allowed.ok) return allowed
-
   const offer = { kind, name, email, answers: offerFormAnswersOf(input) }
   const own = actor.kind === 'member' && actor.email === email ? actor : null
   return transaction(async (tx) => {

@@ -5,24 +5,24 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 /**
- * Whether this address may get an account, a subscription, a session or an email. On a public site, every address may.
- * A site for members only admits everyone in People who isn't blocked, those whom an organizer has invited, and the
- * listed domains. Ask this before anyone but an organizer adds an address.
+ * Whether this address may get an account, a subscription, a session or an email, and use its emailed links. On a public
+ * site, every address may. Ask this before anyone but an organizer adds an address.
  */
 export async function mayJoin(tx: Tx, email: string): Promise<boolean> {
   if (!(await isSiteClosed(tx))) return true
 
-  const [{ admitted }] = await tx.$queryRaw<[{ admitted: boolean }]>`
-    SELECT coalesce(
-      (SELECT "removedAt" IS NULL FROM "Person" WHERE "email" = ${email}),
-      EXISTS (SELECT FROM "Subscription" WHERE "email" = ${email})
-        OR EXISTS (SELECT FROM "SubscriptionRequest" WHERE "email" = ${email} AND "importedFrom" IS NOT NULL)
-        OR EXISTS (SELECT FROM "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email"
-          AND m."kind" = 'guest-asked' AND m."payload"->>'requestId' = q."id"::text WHERE q."email" = ${email})
-        OR EXISTS (SELECT FROM "ModeratorInvitation" WHERE "email" = ${email})
-        OR EXISTS (SELECT FROM "Site" WHERE split_part(${email}, '@', 2) = ANY("memberDomains"))
-    ) AS "admitted"`
-  return admitted
+  const [{ isBlocked, ...reasons }] = await tx.$queryRaw<[Record<string, boolean>]>`
+    SELECT EXISTS (SELECT FROM "Person" WHERE "email" = ${email} AND "removedAt" IS NOT NULL) AS "isBlocked",
+           EXISTS (SELECT FROM "Person" WHERE "email" = ${email}) AS "hasAccount",
+           EXISTS (SELECT FROM "Subscription" WHERE "email" = ${email}) AS "hasEverSubscribed",
+           EXISTS (SELECT FROM "SubscriptionRequest" WHERE "email" = ${email} AND "importedFrom" IS NOT NULL)
+             AS "isAskedToSubscribe",
+           EXISTS (SELECT FROM "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
+             AND m."payload"->>'requestId' = q."id"::text WHERE q."email" = ${email}) AS "isAskedToCome",
+           EXISTS (SELECT FROM "ModeratorInvitation" WHERE "email" = ${email}) AS "isAskedToModerate",
+           EXISTS (SELECT FROM "Site" WHERE split_part(${email}, '@', 2) = ANY("memberDomains")) AS "isAtListedDomain"`
+
+  return !isBlocked && Object.values(reasons).includes(true)
 }
 
 /** `mayJoin` with its refusal. Only for someone who has proven the address, since it tells whether it is a member's. */

@@ -25,18 +25,26 @@ const secret = 'Zorbing beneath Vesuvius'
 let server: Server
 let streams: GatedStreams
 let base: string
+/** What /slow waits for. */
+let slowPages: PromiseWithResolvers<void>
+let arrived: string[]
 
 beforeEach(async () => {
+  slowPages = Promise.withResolvers()
+  arrived = []
   streams = new GatedStreams()
   const handler = makeRequestHandler(
     false,
     new Set(),
     async (request, response) => {
+      if (request.url === '/slow') await slowPages.promise
+
       response.setHeader('Cache-Control', 'public, max-age=31536000, s-maxage=60, immutable')
       if (request.url === '/api/stream') response.write(secret)
       else response.end(secret)
     },
-    { streams },
+    // The cache is asked after the gate, and before the render queue.
+    { streams, cache: { answer: async ({ url }) => void arrived.push(url) } },
   )
 
   server = createServer(handler)
@@ -126,6 +134,20 @@ it('lets a stranger read an open page, but post to none except the setup form on
   expect(await statusOf('/welcome', internalRequestHeadersFor('192.0.2.1'), '')).toBe(401)
 })
 
+it('stops a stranger who passed while the site was public, but still waits for a render', async () => {
+  // Eight at a time, for two seconds each: enough to keep the queue full on a slow machine.
+  const busy = Array.from({ length: 120 }, () => ask('/slow'))
+  await expect.poll(() => arrived).toHaveLength(120)
+  const waiting = ask('/events')
+  await expect.poll(() => arrived).toContain('/events')
+
+  await closeSite()
+  slowPages.resolve()
+
+  expect((await waiting).status).toBe(307)
+  await Promise.all(busy)
+})
+
 it('also stops the site’s requests to itself', async () => {
   await closeSite()
   const inside = internalRequestHeadersFor('127.0.0.1')
@@ -183,10 +205,9 @@ it('remembers the setting until the database says that it has changed', async ()
   expect(await isSiteClosed()).toBe(false)
 
   await closeSite()
-  await hasReceivedAllNotifications()
-  expect(await isSiteClosed()).toBe(true)
+  await expect.poll(() => isSiteClosed()).toBe(true)
 
   await db().$executeRaw`ALTER TABLE "Site" RENAME TO "Away"`
   onTestFinished(async () => void (await db().$executeRaw`ALTER TABLE "Away" RENAME TO "Site"`))
-  expect(await isSiteClosed()).toBe(true)
+  await expect.poll(() => isSiteClosed()).toBe(true)
 })

@@ -4,6 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { addWalkIn } from '#lib/events/check-in/commands'
 import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
 import { blockPerson } from '#lib/events/organize/commands-block-person'
@@ -11,15 +12,15 @@ import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { assignModerator, withdrawModeratorInvitation } from '#lib/events/roles/moderators'
 import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getInvitation } from '#lib/events/rsvp/invitation'
+import { getUndoSeriesPageData, undoSeriesToken } from '#lib/events/rsvp/undo-series-booking'
 import { newId } from '#lib/ids'
 import { writePeopleBatch } from '#lib/import/people/commands'
 import { addPerson } from '#lib/import/people/commands-add-person'
 import { enqueueMail } from '#lib/mail/outbox'
 import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
 import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#lib/people/commands'
-import { submitOffer } from '#lib/people/offers/commands'
 import { checkFormAddress, countMembers, mayJoin } from '#lib/people/person/membership'
-import { getSignInRequest } from '#lib/people/queries'
+import { getPeoplePage, getSignInRequest } from '#lib/people/queries'
 import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
@@ -68,6 +69,20 @@ describe('who may join', () => {
       false,
     ])
     expect([await countMembers(olga), await countMembers(visitor)]).toEqual([3, 0])
+  })
+
+  it('is listed in People, where a public site leaves out former subscribers', async () => {
+    const olga = await aMember('Olga', 'organizer')
+    valued(await addPerson(olga, { email: 'cy@example.org', consent: 'agreed', ...add }))
+    await db().subscription.updateMany({ data: { endedAt: new Date() } })
+    const noVisits = Prisma.sql`(SELECT NULL::uuid AS "personId", 0 AS "came")`
+    const listed = async () =>
+      valued(await getPeoplePage(olga, { search: '', show: 'everybody', page: 1 }, noVisits)).found
+    expect(await listed()).toBe(1)
+
+    await closeSite()
+
+    expect([await listed(), await countMembers(olga)]).toEqual([2, 2])
   })
 
   it('is whoever an organizer asked to subscribe, to come or to moderate', async () => {
@@ -209,14 +224,30 @@ it('ends a blocked person’s links to events', async () => {
   valued(await rsvpAsMember(ana, event.id))
   const rsvp = linkOf(event, (await db().rsvp.findFirstOrThrow()).id, ana.email)
   const invitation = `${event.id}.${makeToken(ana.id, fromNow(day), invitationTokenScopeOf(event.id, ana.email))}`
+  const when = { rule: 'FREQ=MONTHLY;BYDAY=2TH', firstDate: '2099-07-09', startTime: '18:00', endTime: '19:00' }
+  const series = await db().series.create({
+    data: {
+      id: newId(),
+      title: 'Tea',
+      summary: '',
+      mode: 'online',
+      timeZone: 'UTC',
+      ahead: 1,
+      publishes: false,
+      ...when,
+    },
+  })
+  const undo = undoSeriesToken({ seriesId: series.id, personId: ana.id, email: ana.email, bookedAt: new Date() })
   const open = async () =>
     [await getRsvpLinkPageData(visitor, rsvp), await getInvitation(visitor, invitation)].map(codeOf)
   await closeSite()
   expect(await open()).toEqual(['ok', 'ok'])
+  expect(await getUndoSeriesPageData(visitor, undo)).not.toBeNull()
 
   valued(await blockPerson(olga, ana.id))
 
   expect(await open()).toEqual(['not-a-member', 'bad-link'])
+  expect(await getUndoSeriesPageData(visitor, undo)).toBeNull()
 })
 
 it('takes only a member’s own address in a form, and refuses a member’s like a stranger’s', async () => {
@@ -228,9 +259,6 @@ it('takes only a member’s own address in a form, and refuses a member’s like
   expect(codeOf(await checkFormAddress(ana, ana.email))).toBe('ok')
   expect(codeOf(await checkFormAddress(ana, stranger))).toBe('own-address-only')
   expect(await checkFormAddress(ana, bo.email)).toEqual(await checkFormAddress(ana, stranger))
-  expect(codeOf(await submitOffer(ana, { kind: 'volunteer', name: 'Sam', email: stranger, help: 'Tea' }))).toBe(
-    'own-address-only',
-  )
 })
 
 it('asks who may join in every file that adds an address, unless only organizers reach it', () => {
@@ -238,7 +266,7 @@ it('asks who may join in every file that adds an address, unless only organizers
     /\b(?:lockOrCreatePe(?:rson|ople)ByEmail|subscribeConfirmedEmail|upsertSubscription)\(|\.(?:person|subscription)\.(?:create|upsert)|INSERT INTO "(?:Person|Subscription)"/
   const unchecked = globSync('lib/**/*.ts', { exclude: ['lib/db/generated/**', 'lib/sample/**'] }).filter((file) => {
     const source = readFileSync(file, 'utf8')
-    return adds.test(source) && !source.includes('/membership')
+    return adds.test(source) && !/await (?:mayJoin|checkMayJoin)\(/.test(source)
   })
 
   expect(unchecked.sort()).toEqual(
