@@ -215,6 +215,7 @@ async function meet() {
   await signIn(olga, olga.phone)
 
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
+  await untilSaved(dora.phone, () => press(dora.phone, `Vote for ${topic}`))
   await press(olga.laptop, 'Start the discussion')
   await ivan.laptop.getByLabel(`Add a note to ${topic}`).fill(note)
   await press(ivan.laptop, 'Add')
