@@ -84,7 +84,8 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
 export function SignInHeader({ name, logoUrl }: Omit<Props, 'person'>): ReactNode {
   return (
     <HeaderBar name={name} logoUrl={logoUrl}>
-      <nav aria-label={t('Site')} className="shrink-0">
+      {/* On the pages for signing in, the button would only lose the address to return to. */}
+      <nav aria-label={t('Site')} className="shrink-0 [body:has(form[action^='/api/sign-in'])_&]:hidden">
         <AccountMenuOrSignIn person={null} />
       </nav>
     </HeaderBar>

@@ -32,9 +32,7 @@ const emptyTexts = perLanguage(
   (): Record<PeopleFilter, string> => ({
     everybody: t('No one is here yet.'),
     organizers: t('No organizers yet.'),
-    subscribers: t(
-      'No subscribers yet. Import your list, or share your site: people can subscribe at the end of every page.',
-    ),
+    subscribers: t('No subscribers yet. Import your list, or share your site, so that people can subscribe.'),
     unsubscribed: t('No one has unsubscribed.'),
     removed: t('No one is blocked.'),
   }),

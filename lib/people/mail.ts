@@ -17,6 +17,7 @@ import {
 import { isSignInRequestOpen, signInTokenScope } from '#lib/people/person/rules'
 import { findPerson, findPersonByEmail, findSignInRequest } from '#lib/people/person/store'
 import { getSite } from '#lib/site/queries'
+import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'handed-over' | 'address-from' | 'address-to' | 'address-changed'
@@ -232,9 +233,11 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         },
         { text: t('Reports you sent stay with the organizers, without your email address.') },
         {
-          small: t(
-            'You’re welcome back anytime. You’d be starting fresh. If you unsubscribed from our emails, that still holds.',
-          ),
+          small: isMembersOnly(site)
+            ? t('To come back, ask an organizer. If you unsubscribed from our emails, that still holds.')
+            : t(
+                'You’re welcome back anytime. You’d be starting fresh. If you unsubscribed from our emails, that still holds.',
+              ),
         },
       ],
       t('You got this email because you asked us to delete your data.'),

@@ -3,9 +3,9 @@ import { timeZone } from '#lib/dates'
 import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { t, tField, tLater } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardFormFields, extensionsText, maxTimeboxes } from './schema-board-defaults.ts'
+import { memberDomains } from './schema-member-domains.ts'
 import { siteAccesses } from './view.ts'
 
 export const hostsText = prose(tField('“Hosted by”'), 120, 'one')
@@ -32,26 +32,6 @@ export const accent = optional(
 )
 
 export const language = z.enum(languageCodes, { error: tLater('Choose a language.') })
-
-const maxMemberDomains = 50
-
-/** A whole address is refused, since its domain may be that of a public provider. */
-const memberDomains = prose(tField('The list of domains'), 4000).transform((text, context) => {
-  const domains = new Set<string>()
-  for (const typed of text.match(/[^\s,;]+/g) ?? []) {
-    const address = emailAddress.safeParse(`name@${typed.replace(/^@/, '')}`)
-    if (address.success) domains.add(address.data.slice('name@'.length))
-    else context.addIssue({ code: 'custom', message: notADomain(typed) })
-  }
-
-  if (domains.size > maxMemberDomains)
-    context.addIssue({ code: 'custom', message: t('List up to {max} domains.', { max: maxMemberDomains }) })
-  return [...domains]
-})
-
-function notADomain(typed: string): string {
-  return t('“{text}” isn’t a domain. Enter only what follows the @, like example.org.', { text: cutAtWord(typed, 80) })
-}
 
 /** A form that was opened before these fields existed leaves them out, and must not open the site. */
 export const accessFields = {

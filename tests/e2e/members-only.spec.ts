@@ -94,6 +94,7 @@ async function signIn({ email }: Person, device: Page): Promise<void> {
   const earlier = await codes()
 
   await expectToRead(device, 'This site is for members only.')
+  await expect(button(device.getByRole('banner'), 'Sign in')).toBeHidden()
   await device.getByLabel('Email', { exact: true }).fill(email)
   await press(device, 'Email me a link')
 
@@ -145,9 +146,24 @@ async function invite() {
   await press(laptop, 'Add them')
   await expect(laptop).toHaveURL(/show=subscribers/)
 
+  await askAndTakeBack('typo@example.org')
+
   await laptop.goto(overview)
   await press(laptop, 'Invite 1 subscriber')
   await press(laptop, 'Send to 1 subscriber')
+}
+
+async function askAndTakeBack(email: string) {
+  const { laptop } = olga
+  await press(laptop, 'Add someone')
+  await laptop.getByLabel('Their email').fill(email)
+  await laptop.getByLabel('Ask them first').check()
+  await press(laptop, 'Add them')
+
+  await unfold(laptop, 'Asked, but not confirmed')
+  await press(laptop, `Remove ${email}`)
+  await expectToRead(laptop, /^Removed\./)
+  await expect(laptop.getByText('Asked, but not confirmed')).toBeHidden()
 }
 
 async function saveSeat() {

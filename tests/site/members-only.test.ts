@@ -19,7 +19,7 @@ const cachedPaths = () => ['/', '/events', '/notes', '/picture.png', `/events/${
 let site: Site
 let second: SecondProcess
 let world: World
-let strangers: Record<string, string>
+let strangers: Record<'a stranger' | 'a seat', string>
 let ids: ReadonlyMap<string, string>
 let textsBefore: { key: string; markdown: string; tree: object }[] = []
 
@@ -116,7 +116,7 @@ test('closes at once on every server, also cached pages and open streams', async
 /** All that an answer says. */
 const wholeOf = async (answer: Response) => JSON.stringify([...answer.headers]) + (await answer.text())
 
-describe.each(['a stranger', 'a seat'])('%s', (who) => {
+describe.each(['a stranger', 'a seat'] as const)('%s', (who) => {
   test('is led from every page that isn’t listed to the sign-in and back, and reads the word nowhere', async () => {
     for (const [file, { at }] of Object.entries(pageRows)) {
       const address = at(world)
@@ -138,7 +138,7 @@ describe.each(['a stranger', 'a seat'])('%s', (who) => {
     for (const [name, { at, send }] of Object.entries(routeRows)) {
       const [method = '', file = ''] = name.split(' ')
       const headers = { cookie: strangers[who], 'content-type': 'application/json' }
-      const body = send && JSON.stringify(send(world, 'visitor'))
+      const body = send ? JSON.stringify(send(world, 'visitor')) : null
       const answer = await fetch(siteUrl + at(world), { method, headers, body, redirect: 'manual' })
 
       const isOpen = openToStrangers.has(file) && (method === 'GET' || file.startsWith('api/'))
@@ -199,9 +199,11 @@ test('a member reads every page and route as before, privately, except what is m
 test.each(['events/[slug]/rsvps', 'events/[slug]/notes-requests', 'offers', 'subscriptions'])(
   'a member can’t send the form %s for another address',
   async (route) => {
-    const { at, send } = routeRows[`POST api/${route}/route.ts`]
+    const row = routeRows[`POST api/${route}/route.ts`]
 
-    expect(await ask(siteUrl + at(world), world.cookies.attendee, send(world, 'attendee'))).toBe('own-address-only')
+    expect(await ask(siteUrl + row?.at(world), world.cookies.attendee, row?.send?.(world, 'attendee'))).toBe(
+      'own-address-only',
+    )
   },
 )
 

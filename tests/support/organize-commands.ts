@@ -48,7 +48,7 @@ import {
   publishTalkTopic,
   replyToOfferByEmail,
 } from '#lib/people/offers/commands-manage-offers'
-import { removeSubscriber } from '#lib/people/subscriptions/commands'
+import { removeSubscriber, withdrawSubscriptionRequest } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { createEntry, saveEntry } from '#lib/resources/library/commands-library-pages'
@@ -197,6 +197,14 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   removeSubscriber: async () => {
     const id = await aSubscriber()
     return { run: (actor) => removeSubscriber(actor, id), act: 'subscriber-removed', subjectId: null, again: 'ok' }
+  },
+  withdrawSubscriptionRequest: async () => {
+    const email = 'noor@example.org'
+    await db().subscriptionRequest.create({
+      data: { id: newId(), email, source: 'import-confirmed', importedFrom: 'A chat' },
+    })
+    const run = (actor: Actor) => withdrawSubscriptionRequest(actor, email)
+    return { run, act: 'subscriber-removed', subjectId: null, again: 'ok' }
   },
   cancelEvent: async () => {
     const { id } = await anEvent()

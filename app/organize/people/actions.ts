@@ -3,9 +3,12 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { addOrganizer } from '#lib/people/commands'
 import { newOrganizerBody } from '#lib/people/manage/schema'
+import { withdrawSubscriptionRequest } from '#lib/people/subscriptions/commands'
+import { askedAddressBody } from '#lib/people/subscriptions/schema'
 
 /** Makes someone an organizer by their email address. */
 export async function add(_before: FormState, form: FormData): Promise<FormState> {
@@ -13,5 +16,13 @@ export async function add(_before: FormState, form: FormData): Promise<FormState
     command: addOrganizer,
     // The timestamp gives each success its own URL, so that the page resets the form.
     done: () => redirect(`${paths.organizePeople()}?done=organizer&at=${Date.now()}`),
+  })
+}
+
+/** Removes an address that was asked to subscribe, and hasn't confirmed. */
+export async function withdraw(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, askedAddressBody, {
+    command: (actor, { email }) => withdrawSubscriptionRequest(actor, email),
+    done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
   })
 }

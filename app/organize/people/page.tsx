@@ -22,9 +22,10 @@ import {
 } from '#lib/people/manage/view'
 import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { isMembersOnly } from '#lib/site/view'
 import { typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
-import { add } from './actions.ts'
+import { add, withdraw } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: people'), robots: { index: false } })
 
@@ -36,7 +37,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const actor = await requireMember(href(listQuery.page))
   const people = await getPeople(actor, listQuery)
   if (!people.ok) return refusedPage(people.failure)
-  const { timeZone } = await currentSite()
+  const site = await currentSite()
   const { counts, unconfirmed, page, pages } = people.value
   return (
     <Page className="group/organize">
@@ -63,7 +64,11 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         counts={counts}
       />
       {show === 'subscribers' || q ? (
-        <UnconfirmedSubscribers asked={await getUnconfirmedImportedPeople(actor, q)} fromForms={q ? 0 : unconfirmed} />
+        <UnconfirmedSubscribers
+          asked={await getUnconfirmedImportedPeople(actor, q)}
+          fromForms={q ? 0 : unconfirmed}
+          withdraw={isMembersOnly(site) ? withdraw : null}
+        />
       ) : null}
       <p className="mb-4 flex flex-wrap gap-x-5 gap-y-2 text-fine empty:hidden">
         {show === 'subscribers' && counts.subscribers > 0 ? (
@@ -82,7 +87,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         people={people.value.people}
         caption={peopleTableCaption(people.value, listQuery)}
         self={actor.id}
-        zone={actor.timeZone ?? timeZone}
+        zone={actor.timeZone ?? site.timeZone}
       />
       <Pager page={page} pages={pages} href={href} />
     </Page>

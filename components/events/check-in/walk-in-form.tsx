@@ -2,6 +2,7 @@ import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'r
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { maxWalkInNameLength, type WalkInInput } from '#lib/events/check-in/view'
 import { tooLongMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
@@ -24,6 +25,7 @@ type Props = {
 /** Adds someone who came without an RSVP. */
 export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
   const isOpen = useCanAddWalkIns(opens)
+  const membersOnly = useIsMembersOnly()
   const [typed, setTyped] = useState<string | null>(null)
   const [unfolded, unfold] = useState(false)
   const [last, setLast] = useState<{ id: string; name: string } | null>(null)
@@ -74,7 +76,11 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
             name="email"
             type="email"
             label={t('Email')}
-            hint={t('If they want the notes.')}
+            hint={
+              membersOnly
+                ? t('For the notes. Only an organizer can add a new member this way.')
+                : t('If they want the notes.')
+            }
             optional
             autoComplete="off"
           />

@@ -1,4 +1,7 @@
 import type { ReactNode } from 'react'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { buttonClass } from '#components/ui/button-class.ts'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
 import { t } from '#lib/translation/t'
 
@@ -9,20 +12,27 @@ import { t } from '#lib/translation/t'
 export function UnconfirmedSubscribers({
   asked,
   fromForms,
+  withdraw,
 }: {
   asked: UnconfirmedImports
   fromForms: number
+  /** For a site for members only, where being asked lets an address sign in. */
+  withdraw: FormAction | null
 }): ReactNode {
   return (
     <>
       {asked.count > 0 ? (
         <details className="fold mb-6">
           <summary>{t('Asked, but not confirmed yet: {count, number}', { count: asked.count })}</summary>
-          <ul className="text-fine wrap-anywhere md:columns-3">
-            {asked.emails.map((email) => (
-              <li key={email}>{email}</li>
-            ))}
-          </ul>
+          {withdraw ? (
+            <RemovableAddresses emails={asked.emails} withdraw={withdraw} />
+          ) : (
+            <ul className="text-fine wrap-anywhere md:columns-3">
+              {asked.emails.map((email) => (
+                <li key={email}>{email}</li>
+              ))}
+            </ul>
+          )}
           {asked.count > asked.emails.length ? (
             <p className="mt-2 text-fine text-muted">{t('Search to find the others.')}</p>
           ) : null}
@@ -38,5 +48,29 @@ export function UnconfirmedSubscribers({
         </p>
       ) : null}
     </>
+  )
+}
+
+function RemovableAddresses({ emails, withdraw }: { emails: string[]; withdraw: FormAction }): ReactNode {
+  return (
+    <SingleButtonForm action={withdraw} fields={{}}>
+      <p className="text-fine text-muted">{t('They can already sign in.')}</p>
+      <ul className="max-w-[28rem] text-fine">
+        {emails.map((email) => (
+          <li key={email} className="flex items-center justify-between gap-3 wrap-anywhere">
+            {email}
+            <button
+              type="submit"
+              name="email"
+              value={email}
+              aria-label={t('Remove {name}', { name: email })}
+              className={`${buttonClass({ variant: 'quiet', size: 'small' })} shrink-0`}
+            >
+              {t('Remove')}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </SingleButtonForm>
   )
 }

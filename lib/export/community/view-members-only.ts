@@ -1,10 +1,9 @@
 import type { ExportFile } from './view-export-files.ts'
 
-// Not translated: fields of file formats.
-
 /** What a web page of a site for members only has in its head. */
 export const membersOnlyTag = '<meta name="access" content="members">'
 
+// Not translated: fields of file formats.
 const marks = [
   { extension: '.md', start: /^---\n/, mark: 'access: members\n' },
   { extension: '.html', start: /<meta charset="utf-8">/, mark: membersOnlyTag },

@@ -18,6 +18,8 @@ import { sendOutagePage } from './send-outage-page.ts'
 
 // Not translated: a header.
 const neverStored = { 'cache-control': 'private, no-store' }
+// Not translated: a header.
+const challenge = { 'www-authenticate': 'Bearer' }
 
 function asksForPage({ method, url = '/' }: IncomingMessage): boolean {
   return (method === 'GET' || method === 'HEAD') && isPagePath(pathOf(url))
@@ -37,7 +39,7 @@ export function sendSignInFirst(request: IncomingMessage, response: ServerRespon
   }
 
   const { type, body } = signInFirstBodyFor(request, refusalOf(request))
-  response.writeHead(401, { ...neverStored, 'content-type': type, 'www-authenticate': 'Bearer' }).end(body)
+  response.writeHead(401, { ...neverStored, ...challenge, 'content-type': type }).end(body)
 }
 
 function refusalOf(request: IncomingMessage): { code: string; message: string } {

@@ -131,3 +131,14 @@ export async function removeSubscriber(actor: Actor, id: string): Promise<Result
     return ok(null)
   })
 }
+
+/** Takes back asking someone to subscribe. On a site for members only, that also ends their right to sign in. Idempotent. */
+export async function withdrawSubscriptionRequest(actor: Actor, email: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can remove subscribers.'))
+
+  return transaction(async (tx) => {
+    if (await store.deleteRequestsOfOrganizers(tx, email))
+      await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
+    return ok(null)
+  })
+}

@@ -23,6 +23,8 @@ export const subscriptionSwitch = z.object({ to: z.enum(['on', 'off']) })
 
 export const subscriberIdBody = z.object({ id })
 
+export const askedAddressBody = z.object({ email: emailAddress })
+
 export const subscriberActionBody = z.object({ action: z.literal('remove'), id })
 
 /** The query string of the list of subscribers. Invalid values are ignored. */

@@ -24,6 +24,11 @@ export async function findSubscriptionRequest(tx: Tx, id: string): Promise<Subsc
   return tx.subscriptionRequest.findUnique({ where: { id } })
 }
 
+/** Deletes the requests with which organizers asked this address to subscribe. Returns whether there were any. */
+export async function deleteRequestsOfOrganizers(tx: Tx, email: string): Promise<boolean> {
+  return (await tx.subscriptionRequest.deleteMany({ where: { email, importedFrom: { not: null } } })).count > 0
+}
+
 export type ConsentProof = {
   email: string
   source: SubscriptionSource

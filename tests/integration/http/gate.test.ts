@@ -9,6 +9,7 @@ import { db } from '#lib/db/client'
 import { followSiteAccess, isSiteClosed } from '#lib/db/site-access'
 import { internalRequestHeadersFor } from '#lib/http/internal-request'
 import { GatedStreams } from '#lib/http/server/gated-streams'
+import type { PageCache } from '#lib/http/server/page-cache'
 import { makeRequestHandler } from '#lib/http/server/request-handler'
 import { newId } from '#lib/ids'
 import { signOut } from '#lib/people/commands'
@@ -29,6 +30,14 @@ let base: string
 let slowPages: PromiseWithResolvers<void>
 let arrived: string[]
 
+/** A cache is asked after the gate, and before the render queue. */
+const emptyCache: Pick<PageCache, 'answer'> = {
+  async answer({ url = '' }) {
+    arrived.push(url)
+    return false
+  },
+}
+
 beforeEach(async () => {
   slowPages = Promise.withResolvers()
   arrived = []
@@ -43,8 +52,7 @@ beforeEach(async () => {
       if (request.url === '/api/stream') response.write(secret)
       else response.end(secret)
     },
-    // The cache is asked after the gate, and before the render queue.
-    { streams, cache: { answer: async ({ url }) => void arrived.push(url) } },
+    { streams, cache: emptyCache as PageCache },
   )
 
   server = createServer(handler)
@@ -66,7 +74,7 @@ const ask = (path: string, headers: Record<string, string> = {}, body?: string) 
   })
 
 const statusOf = async (...request: Parameters<typeof ask>) => (await ask(...request)).status
-const signedIn = async ({ sessionId }: Member) => ({ cookie: (await sessionCookie(sessionId)).split(';')[0] })
+const signedIn = async ({ sessionId }: Member) => ({ cookie: (await sessionCookie(sessionId)).split(';')[0] ?? '' })
 
 async function withToken({ id: personId }: Member) {
   const { token, hash } = newAccessToken()
@@ -86,7 +94,7 @@ it('leads a stranger from any page to the sign-in and back, and refuses the rest
 
   const page = await ask('/a-page-of-next-year?q=caf%C3%A9&page=2')
   expect(page.status).toBe(307)
-  expect(new URL(page.headers.get('location'), base).searchParams.get('to')).toBe(
+  expect(new URL(page.headers.get('location') ?? '', base).searchParams.get('to')).toBe(
     '/a-page-of-next-year?q=caf%C3%A9&page=2',
   )
 

@@ -21,7 +21,11 @@ import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/emai
 import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#lib/people/commands'
 import { checkFormAddress, countMembers, mayJoin } from '#lib/people/person/membership'
 import { getPeoplePage, getSignInRequest } from '#lib/people/queries'
-import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
+import {
+  applySubscriptionLinkAction,
+  requestSubscription,
+  withdrawSubscriptionRequest,
+} from '#lib/people/subscriptions/commands'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
@@ -85,7 +89,7 @@ describe('who may join', () => {
     expect([await listed(), await countMembers(olga)]).toEqual([2, 2])
   })
 
-  it('is whoever an organizer asked to subscribe, to come or to moderate', async () => {
+  it('is whoever an organizer asked to subscribe, to come or to moderate, until that is taken back', async () => {
     const olga = await aMember('Olga', 'organizer')
     const event = await anEvent()
     await closeSite()
@@ -97,7 +101,8 @@ describe('who may join', () => {
 
     for (const name of ['ana', 'bo', 'cy']) expect(await lastMailTo(`${name}@example.org`), name).toBeDefined()
     valued(await withdrawModeratorInvitation(olga, event.id, 'cy@example.org'))
-    expect(await admits('cy@example.org')).toBe(false)
+    valued(await withdrawSubscriptionRequest(olga, 'ana@example.org'))
+    expect([await admits('ana@example.org'), await admits('cy@example.org')]).toEqual([false, false])
   })
 
   it.each([

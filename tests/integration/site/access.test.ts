@@ -52,6 +52,12 @@ it.each(['ana@example.org', 'https://example.org', '*.example.org', 'org', 'exam
   },
 )
 
+it('refuses the domain of a public provider, and names only the first fault', () => {
+  expect(domainsOf('example.org @Gmail.com not a domain').error?.issues).toMatchObject([
+    { message: expect.stringContaining('Anyone can get an address at gmail.com.') },
+  ])
+})
+
 it('starts a community for members only', async () => {
   const typed = { ...form, ownName: 'Olga', email: 'olga@example.org', access: 'members' }
   const input = { ...newCommunity.parse(typed), logo: new Uint8Array() }

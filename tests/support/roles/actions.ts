@@ -318,6 +318,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     }),
   },
   'organize/subscribers/actions.ts remove': { cells: organizersOnly, send: ({ unknown }) => ({ id: unknown }) },
+  'organize/people/actions.ts withdraw': {
+    cells: organizersOnly,
+    send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
+  },
   'organize/people/new/actions.ts add': {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `added-${unknown}@example.org`, consent: 'agreed', source: 'A chat' }),

@@ -82,7 +82,7 @@ function AccountDeletedPage(): ReactNode {
     <Page width="narrow">
       <PageHeader
         title={t('Your account is deleted')}
-        lead={t('We’ll confirm it in one last email. Thanks for the coffee, and come back anytime.')}
+        lead={t('We’ll confirm it in one last email. Thanks for the coffee.')}
       />
       <ButtonLink href={paths.home()}>{t('Go to the home page')}</ButtonLink>
     </Page>

@@ -146,7 +146,7 @@ async function AccountForms({ actor, person, ahead, savedAt }: AccountFormsProps
         <Section title={t('Erase their data')}>
           <p className="mb-4 max-w-[34rem]">
             {t(
-              'If they ask you to delete their data, you can do it for them. They can come back later as a new member.',
+              'If they ask you to delete their data, you can do it for them. If they come back, they start as a new member.',
             )}
           </p>
           <ButtonLink href={paths.organizeErase(id)} variant="secondary">
