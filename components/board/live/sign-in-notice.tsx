@@ -10,9 +10,11 @@ export function SignInNotice(): ReactNode {
     <div className="sticky top-0 z-10 shrink-0 bg-surface p-3">
       <Notice tone="error" title={t('This site is for members only.')}>
         <p>{t('Sign in to go on. Copy anything you typed first, since it isn’t saved.')}</p>
-        <ButtonLink href={signInPathOfPage()} plain>
-          {t('Sign in')}
-        </ButtonLink>
+        <p className="mt-1">
+          <ButtonLink href={signInPathOfPage()} plain>
+            {t('Sign in')}
+          </ButtonLink>
+        </p>
       </Notice>
     </div>
   )
