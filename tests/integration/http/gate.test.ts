@@ -213,7 +213,8 @@ it('remembers the setting until the database says that it has changed', async ()
   expect(await isSiteClosed()).toBe(false)
 
   await closeSite()
-  await expect.poll(() => isSiteClosed()).toBe(true)
+  await expect.poll(hasReceivedAllNotifications).toBe(true)
+  expect(await isSiteClosed()).toBe(true)
 
   await db().$executeRaw`ALTER TABLE "Site" RENAME TO "Away"`
   onTestFinished(async () => void (await db().$executeRaw`ALTER TABLE "Away" RENAME TO "Site"`))

@@ -28,7 +28,8 @@ async function everyMailOn(access: SiteAccess): Promise<{ kind: string; content:
   await seedEmptySite('Tea Club')
   const sent = await sendEveryMail(async () => {
     await addPictures()
-    await db().site.updateMany({ data: { access } })
+    // Some of the examples go to addresses without an account, which only the domain admits.
+    await db().site.updateMany({ data: { access, memberDomains: ['example.org'] } })
   })
 
   return sent.map(({ kind, mail: { text, html, attachments } }) => {
