@@ -140,7 +140,12 @@ test('an idle event’s page loads the board’s scripts, and never the board', 
   await boardLink(page).click()
   await expect(page.locator('.board')).toBeVisible()
   const files = after.map(pathOf).filter((path) => /\.(?:js|css)$/.test(path))
-  expect(files.filter((path) => !loadedAhead.includes(path))).toEqual([])
+
+  // The prefetch of Notes may still have been loading that page's own scripts.
+  const htmlOf = async (address: string) => (await page.request.get(address)).text()
+  const [notesHtml, boardHtml] = [await htmlOf(paths.allNotes()), await htmlOf(page.url())]
+  const isOnlyForNotes = (path: string) => notesHtml.includes(path) && !boardHtml.includes(path)
+  expect(files.filter((path) => !loadedAhead.includes(path) && !isOnlyForNotes(path))).toEqual([])
 })
 
 test('a prefetch of an event’s page does not load the board’s scripts', async ({ page }) => {
