@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'
 import { paths } from '#lib/paths'
-import { getIsMembersOnly } from '#lib/site/queries'
+import { getIsOutsider } from '#lib/site/queries'
 
 // Generate robots.txt per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
@@ -10,7 +10,7 @@ export const dynamic = 'force-dynamic'
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => {
     // Not translated: crawlers read it.
-    const lines = ['User-agent: *', ...((await getIsMembersOnly(visitor)) ? ['Disallow: /'] : rulesOfPublicSite())]
+    const lines = ['User-agent: *', ...((await getIsOutsider(visitor)) ? ['Disallow: /'] : rulesOfPublicSite())]
 
     return { type: 'text/plain; charset=utf-8', text: `${lines.join('\n')}\n` }
   })

@@ -17,9 +17,12 @@ export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? defaultSite
 }
 
-/** For a route that needs no other setting: a server remembers this one, so it takes no statement. */
-export async function getIsMembersOnly(_actor: Actor): Promise<boolean> {
-  return isSiteClosed()
+/**
+ * Whether this is a visitor on a site for members only. The few pages that they can open must leave out whatever the
+ * server would refuse them, such as uploaded pictures and most of the API. A server needs no statement for this.
+ */
+export async function getIsOutsider(actor: Actor): Promise<boolean> {
+  return actor.kind === 'visitor' && (await isSiteClosed())
 }
 
 /** Whether the site shows the sample community. Only in local mode: a sample restored in production counts as real. */

@@ -86,9 +86,7 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
 }
 
 /** Who may read the site, and the email domains at which anyone may join it if it is for members only. */
-export type AccessSettings = { access: SiteAccess; memberDomains: string[] }
-
-type GivenAccessSettings = { [Name in keyof AccessSettings]?: AccessSettings[Name] | undefined }
+type AccessSettings = { access?: SiteAccess | undefined; memberDomains?: string[] | undefined }
 
 /** The domains are not in `SiteView`, so that no page passes them to a browser by accident. */
 export async function readMemberDomains(tx: Tx): Promise<string[]> {
@@ -96,7 +94,7 @@ export async function readMemberDomains(tx: Tx): Promise<string[]> {
 }
 
 /** Saves the given fields, and keeps the others. After closing a site, call `waitForAllServers`. */
-export async function saveAccessSettings(tx: Tx, settings: GivenAccessSettings): Promise<void> {
+export async function saveAccessSettings(tx: Tx, settings: AccessSettings): Promise<void> {
   const { access, memberDomains } = settings
   const data = { ...(access && { access }), ...(memberDomains && { memberDomains }) }
   await tx.site.updateMany({ where: { id: siteId }, data })

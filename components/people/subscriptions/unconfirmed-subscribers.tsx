@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
-import { buttonClass } from '#components/ui/button-class.ts'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
 import { t } from '#lib/translation/t'
 
@@ -59,15 +59,16 @@ function RemovableAddresses({ emails, withdraw }: { emails: string[]; withdraw: 
         {emails.map((email) => (
           <li key={email} className="flex items-center justify-between gap-3 wrap-anywhere">
             {email}
-            <button
-              type="submit"
+            <SubmitButton
               name="email"
               value={email}
+              variant="quiet"
+              size="small"
+              className="shrink-0"
               aria-label={t('Remove {name}', { name: email })}
-              className={`${buttonClass({ variant: 'quiet', size: 'small' })} shrink-0`}
             >
               {t('Remove')}
-            </button>
+            </SubmitButton>
           </li>
         ))}
       </ul>

@@ -123,16 +123,8 @@ export const actByLink = operation({
   },
   refusals: {
     403: [
-      ...[
-        'removed',
-        'not-a-member',
-        'sign-in-for-that',
-        'not-yours',
-        'removed-from-board',
-        'board-locked',
-        'rsvps-only',
-      ],
-      ...['code-needed', 'guests-not-allowed', 'not-approved'],
+      ...['removed', 'sign-in-for-that', 'not-yours', 'removed-from-board', 'board-locked', 'rsvps-only'],
+      ...['code-needed', 'guests-not-allowed', 'not-approved', 'not-a-member'],
     ],
     404: ['bad-link', 'no-such-event', 'no-such-board', 'no-such-earlier-topic'],
     409: [

@@ -67,13 +67,16 @@ async function readAndValidateJsonBody<B extends Schema>(
   return data.ok ? parseIfSchemaGiven(schema, data.value) : data
 }
 
+export function badTokenError(): ReturnType<typeof fail> {
+  return fail('unauthenticated', 'bad-token', t('This access token doesn’t work. It may have been revoked.'))
+}
+
 /** Identifies the caller by their access token, or else by their session. */
 async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
   const token = byToken ? bearerToken(request.headers.get('authorization')) : null
   if (token === null) return ok(identify === false ? visitor : await actorOfCookieHeader(request.headers.get('cookie')))
   const actor = await actorOfToken(token)
-  if (actor?.kind !== 'member')
-    return fail('unauthenticated', 'bad-token', t('This access token doesn’t work. It may have been revoked.'))
+  if (actor?.kind !== 'member') return badTokenError()
   const limited = await limitApiRequestsPerToken(actor.sessionId)
   return limited.ok ? ok(actor) : limited
 }

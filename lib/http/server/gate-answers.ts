@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import { bearerToken } from '#lib/auth/access-token'
 import { outageMessage, outageRetrySeconds } from '#lib/db/outage'
 import { largestTextBody } from '#lib/http/handler/body-limit'
-import { checkOrigin } from '#lib/http/handler/handle-json-route'
+import { badTokenError, checkOrigin } from '#lib/http/handler/handle-json-route'
 import { bodyKind, readBody } from '#lib/http/handler/read-request-body'
 import type { RequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf, webHeadersOf } from '#lib/http/request-url-and-headers'
@@ -44,7 +44,7 @@ export function sendSignInFirst(request: IncomingMessage, response: ServerRespon
 
 function refusalOf(request: IncomingMessage): { code: string; message: string } {
   if (bearerToken(headerOf(request, 'authorization')) !== null && isApiUrl(request.url ?? '/'))
-    return { code: 'bad-token', message: t('This access token doesn’t work. It may have been revoked.') }
+    return badTokenError().failure
 
   return { code: 'members-only', message: t('This site is for members only. Please sign in.') }
 }

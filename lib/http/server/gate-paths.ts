@@ -1,6 +1,6 @@
 import { isApiUrl } from '#lib/http/request-url-and-headers'
 
-// What the gate of a site for members only knows about addresses. Whatever `openPaths` doesn't list needs a member.
+// What the gate of a site for members only knows about addresses. Whatever `isOpenPath` doesn't list needs a member.
 
 /**
  * `*` is one segment of letters, digits, `_`, `.` and `-`. Nothing is decoded, so Next can't read a listed path as

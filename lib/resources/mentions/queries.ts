@@ -1,7 +1,6 @@
 import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
-import { isSiteClosed } from '#lib/db/site-access'
 import { isId } from '#lib/ids'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn } from '#lib/markdown/wiki'
@@ -12,7 +11,7 @@ import { readResource } from '#lib/resources/library/store'
 import { listLibraryItems } from '#lib/resources/library/store-library'
 import type { LibraryItem } from '#lib/resources/library/view-library'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { getSiteTexts } from '#lib/site/queries'
+import { getIsOutsider, getSiteTexts } from '#lib/site/queries'
 import { emptyText, type SiteText, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import * as store from './store.ts'
@@ -83,8 +82,7 @@ export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<
 
 /** The site's texts. An outsider gets only the policies. */
 export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {
-  // Not `getIsOutsider`: the worker loads this file too, and an installed package has React's `cache` only inside Next.
-  if (actor.kind === 'visitor' && (await isSiteClosed())) return policiesOf(await getSiteTexts(actor))
+  if (await getIsOutsider(actor)) return policiesOf(await getSiteTexts(actor))
 
   const texts = Object.entries(await getSiteTexts(actor))
   const linked = texts.map(async ([key, text]) => [

@@ -30,7 +30,8 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getPreviousEventHighlights } from '#lib/notes/highlights/queries'
 import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
-import { currentSite, getIsOutsider } from '#lib/site/cached-settings'
+import { currentSite } from '#lib/site/cached-settings'
+import { getIsOutsider } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Your invitation') })

@@ -14,7 +14,7 @@ import { getEvent } from '#lib/events/pages/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getIsOutsider } from '#lib/site/cached-settings'
+import { getIsOutsider } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Join online') })

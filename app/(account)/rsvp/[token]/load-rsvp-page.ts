@@ -13,7 +13,7 @@ import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue/venue
 import { isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { currentFormDraft } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { getIsOutsider } from '#lib/site/cached-settings'
+import { getIsOutsider } from '#lib/site/queries'
 
 export type RsvpPageData = Awaited<ReturnType<typeof loadRsvpPage>>
 
