@@ -29,7 +29,10 @@ export async function mayJoin(tx: Tx, email: string): Promise<boolean> {
 export async function checkMayJoin(tx: Tx, email: string): Promise<Result<null>> {
   if (await mayJoin(tx, email)) return ok(null)
 
-  const message = t('This site is for members only, and {email} isn’t one. Ask an organizer to add you.', { email })
+  const message = t(
+    'This site is for members only, and {email} isn’t a member’s address. Ask an organizer to add you.',
+    { email },
+  )
   return fail('forbidden', 'not-a-member', message)
 }
 

@@ -89,7 +89,7 @@ describe('who may join', () => {
     expect([await listed(), await countMembers(olga)]).toEqual([2, 2])
   })
 
-  it('is whoever an organizer asked to subscribe, to come or to moderate, until that is taken back', async () => {
+  it('is anyone whom an organizer asked to subscribe, come or moderate, until the organizer takes that back', async () => {
     const olga = await aMember('Olga', 'organizer')
     const event = await anEvent()
     await closeSite()
