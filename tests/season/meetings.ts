@@ -41,6 +41,8 @@ export type Meeting = {
   withdrawn: Set<string>
   /** The guests who signed in while the board was closed, and haven't pressed “That’s me”. */
   unmerged: Set<string>
+  /** The site's total after the last change, and everyone who was there then. */
+  counted?: { total: number; people: Set<string> }
   /** The event after the step before. */
   before?: StoredEvent
 }
@@ -69,6 +71,9 @@ export const isJoinOpen = (event: StoredEvent): boolean => event.startsAt.getTim
 export const isOn = (event: StoredEvent): boolean =>
   isJoinOpen(event) && !isOver(event) && !isClosed(event) && event.notes?.status !== 'published'
 
+export const isEarlyDiscussion = (event: StoredEvent): boolean =>
+  !isJoinOpen(event) && !isClosed(event) && event.board?.phase === 'discussing'
+
 export const tookPart = ({ active, checkedIn }: Meeting, name: string): boolean =>
   active.has(name) || checkedIn.has(name)
 
@@ -77,7 +82,7 @@ export function recordUse(world: World, event: StoredEvent, name: string): void 
   const { active, early, withdrawn } = meetingOf(world, event)
   withdrawn.delete(name)
   if (isOn(event)) active.add(name)
-  else if (!isJoinOpen(event) && !isClosed(event) && event.board?.phase === 'discussing') early.add(name)
+  else if (isEarlyDiscussion(event)) early.add(name)
 }
 
 const isUsedForMeeting = (before: StoredEvent, after: StoredEvent): boolean =>
@@ -170,8 +175,6 @@ export function countHeads(world: World, event: StoredEvent): number | null {
   const onBoard = active.size > 0 ? active.size + (event.board?.paperVoters ?? 0) : 0
   if (!hasDoor && onBoard < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
 
-  const known = members.filter((member) => !hasDoor || rsvpOf(event, member))
-  const parties = arrived.reduce((sum, member) => sum + 1 + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
-  const onlyOnBoard = members.filter((member) => !checkedIn.has(member.name) && rsvpOf(event, member))
-  return Math.max(known.length, parties + walkIns + onlyOnBoard.length, onBoard)
+  const plusOnes = arrived.reduce((sum, member) => sum + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
+  return Math.max(members.length + walkIns + plusOnes, onBoard)
 }

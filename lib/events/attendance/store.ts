@@ -34,13 +34,6 @@ export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" 
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
 /**
- * SQL: whether visit `v` (a row of `knownVisits`) adds to the attendance of event `e`. If the event had check-ins, only
- * people with an RSVP count here: the others were checked in as walk-ins, and would be counted twice.
- */
-export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
-  OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
-
-/**
  * SQL: how many took part on the board of event `e`, with the people who vote on paper. Their number has no date, so it
  * counts only if someone used the board during the event.
  */
@@ -48,12 +41,12 @@ const boardAttendance = Prisma.sql`(SELECT
     CASE WHEN count(*) = 0 THEN 0 ELSE count(*) + (SELECT b."paperVoters" FROM "Board" b WHERE b."id" = e."id") END
   FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
-const attendanceByCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
-  WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
+/** SQL: how many came to event `e` without an account. Plus-ones count once their guest is checked in. */
+const walkInsAndPlusOnes = Prisma.sql`(${walkIns} + (SELECT coalesce(sum(c."plusOnes"), 0) FROM "Rsvp" c
+  WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
-/** SQL: how many people Check-in shows as here. Plus-ones count only with a check-in or a used link. */
-const guestListAttendance = Prisma.sql`(${attendanceByCheckInOrLink}
-  + (SELECT count(*) FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."cameAt" IS NULL AND ${guestAttended}))`
+const attendanceByCheckInOrLink = Prisma.sql`(${walkInsAndPlusOnes}
+  + (SELECT count(*) FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 /** SQL: whether anyone is recorded as having attended event `e` or an early discussion, or has rated it on the board. */
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
@@ -62,7 +55,7 @@ export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink
 const attendedAsGuest = Prisma.sql`a."attended" AND a."personId" IS NULL AND a."removedAt" IS NULL`
 
 const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (
-  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${countsTowardAttendance}
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id"
   UNION
   SELECT c."personId" FROM "Rsvp" c JOIN "Participant" a ON a."boardId" = c."eventId" AND a."id" = c."participantId"
    WHERE c."eventId" = e."id" AND ${attendedAsGuest}) known)`
@@ -75,11 +68,11 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 /**
- * SQL: the attendance of event `e` so far, as the largest of three counts: known people, the guest list and the board.
- * It can be too low, but counts no one twice, except a guest with two browsers, or on the board and on paper.
+ * SQL: the attendance of event `e` so far. Guests who gave the board only a name may be the people at the door, so the
+ * larger count wins instead of a sum. An arrival lowers neither.
  */
 const attendanceSoFar = Prisma.sql`CASE WHEN ${isAttendanceKnown}
-  THEN greatest(${knownAttendeeCount}, ${guestListAttendance}, ${boardAttendance})::int END`
+  THEN greatest(${knownAttendeeCount} + ${walkInsAndPlusOnes}, ${boardAttendance})::int END`
 
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() THEN ${attendanceSoFar} END`
 

@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
-import { countsTowardAttendance, hasCheckIns, isAttendanceKnown, knownVisits } from '#lib/events/attendance/store'
+import { hasCheckIns, isAttendanceKnown, knownVisits } from '#lib/events/attendance/store'
 import { getEventsById } from '#lib/events/lists/queries'
 import { checkMaySeeGuests } from '#lib/events/roles/queries'
 import type { EventView } from '#lib/events/view'
@@ -73,8 +73,8 @@ async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Co
     ${prepared} WITH held AS MATERIALIZED (
       SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE event_is_published(e) AND e."startsAt" <= now()),
-    guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
-       WHERE e."id" = ANY(${idArrayParameterSql(ids)}) AND ${countsTowardAttendance}),
+    guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v
+       WHERE v."eventId" = ANY(${idArrayParameterSql(ids)})),
     visits AS (
       SELECT v."personId", v."eventId", true AS "sure" FROM ${knownVisits} v WHERE v."personId" IN (SELECT "personId" FROM guests)
       UNION ALL SELECT r."personId", r."eventId", false FROM "Rsvp" r

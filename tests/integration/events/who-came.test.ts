@@ -6,8 +6,8 @@ import { guestSetCookieHeaderOf } from '#lib/board/context/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
-import { hasAttended } from '#lib/events/attendance/store'
-import { checkIn } from '#lib/events/check-in/commands'
+import { countAttendanceSoFar, hasAttended } from '#lib/events/attendance/store'
+import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/feedback/schema'
 import { getGuests } from '#lib/events/guests/queries'
@@ -72,12 +72,23 @@ describe('the count', () => {
     expect(await came()).toBe(4)
   })
 
-  it('leaves people without an RSVP to the door, if there were check-ins', async () => {
-    const { event, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
+  it('adds a moderator without a seat to the guests at the door', async () => {
+    const { event, olga, seated, close, came } = await aRunningEvent({ mode: 'in-person' })
     for (const name of ['Ada', 'Ben', 'Cleo']) await seated(name, { cameAt: new Date() })
     await joins(await seated('Dev'), event.id)
+    await joins(olga, event.id)
     await close()
-    expect(await came()).toBe(4)
+    expect(await came()).toBe(5)
+  })
+
+  it('rises with the first check-in, although members are on the board without an RSVP', async () => {
+    const { event, olga, seated } = await aRunningEvent({ mode: 'hybrid' })
+    for (const member of [olga, await aMember('Ada'), await aMember('Ben')]) await joins(member, event.id)
+    for (const name of ['Cleo', 'Dev']) await seated(name, byLink)
+    expect(await countAttendanceSoFar(db(), event.id)).toBe(5)
+
+    accepted(await addWalkIn(actorOf(olga, 'organizer'), event.id, { id: newId(), name: 'Wim' }))
+    expect(await countAttendanceSoFar(db(), event.id)).toBe(6)
   })
 
   it('adds guests on the board to the plus-ones and walk-ins at the door', async () => {
