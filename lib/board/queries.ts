@@ -13,6 +13,7 @@ import {
   findEventByJoinCode,
   readBoard,
   readConnectedParticipantIds,
+  readParticipantsOnCall,
   readQuorumParticipants,
   type StoredBoard,
 } from '#lib/board/store/read'
@@ -43,21 +44,31 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   ])
   const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))
   if (!first || !maySeeEvent(who, first)) return refuseNoSuchBoard()
+
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
     (await runDueTimers(boardId, first.board, first.now)) ||
     (await hideEarlyVotesIfDue(boardId, first.board, first.meeting))
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
+
   const access = viewerAccessOf(board, { ...claim, who }, over)
   const { kind } = access
   const room = board.phase === 'voting' ? await readQuorumParticipants(db(), boardId, here) : null
+  const view = viewBoard(board, kind, status === 'cancelled')
+
+  // This is from the guest list, which a moderator of only the board may not see.
+  const marksCallers = who?.moderator && first.meeting.mode === 'hybrid'
+  const listedIds = view.people.map(({ id }) => id)
+  const onCall = marksCallers ? await readParticipantsOnCall(db(), boardId, listedIds) : null
+
   return ok({
-    ...viewBoard(board, kind, status === 'cancelled'),
+    ...view,
     me: privateViewOf(boardId, board, access),
     kind: apiViewKindOf(kind),
     present: here.length,
     ...(room && { inRoom: countPeopleInVoting(board, new Set(room)) }),
     here: kind === 'public' ? [] : here,
+    ...(onCall && { onCall }),
     now: serverNow(),
     going: who?.going === true,
     checkedIn: who?.checkedIn === true,

@@ -193,14 +193,23 @@ export async function readConnectedParticipantIds(tx: Tx, boardId: Id, here: rea
 }
 
 /**
- * SQL: whether participant `p` is in the room of event `e`. Online, that is everyone who had the board open in the last
- * minute: the others have left. At a table most phones are asleep, so it is everyone who took part, or had the board
- * open since half an hour before the start.
+ * SQL: whether participant `p` is on the call of event `e`. It goes by the person: `Rsvp.participantId` only says that a
+ * guest used the same browser.
  */
-const isInRoom = Prisma.sql`CASE WHEN e."mode" = 'online'
-  THEN greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
-  ELSE p."attended" OR p."attendedEarly"
-    OR greatest(p."seenAt", p."joinedAt") > least(e."startsAt", clock_timestamp()) - interval '30 minutes' END`
+const isOnCall = Prisma.sql`(e."mode" = 'online'
+  OR EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = p."personId" AND r."cameOnline"))`
+
+/** SQL: whether votes wait for participant `p` of event `e`. A caller without a connection has left; a phone is just locked. */
+const isInRoom = Prisma.sql`(greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
+  OR (p."attended" OR p."attendedEarly") AND NOT ${isOnCall})`
+
+/** Those of these participants who are on the call, in id order. */
+export async function readParticipantsOnCall(tx: Tx, boardId: Id, among: readonly Id[]): Promise<Id[]> {
+  const rows = await tx.$queryRaw<{ id: Id }[]>`
+    SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
+    WHERE p."boardId" = ${boardId}::uuid AND p."id" = ANY(${among}::uuid[]) AND ${isOnCall} ORDER BY p."id"`
+  return rows.map(({ id }) => id)
+}
 
 /** The room, for which voting and a thumb vote wait. It always has those who are connected to this process (`here`). */
 export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {

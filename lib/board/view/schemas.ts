@@ -227,7 +227,7 @@ const me = z.strictObject({
   topics: z.array(id).describe('Their own topics, in order of `position`.'),
   thumb: z.enum(['up', 'sideways', 'down']).nullable(),
   tookPart: flag.describe(
-    'They were checked in, or used the board during the meeting. The closed board asks only them and moderators to rate it.',
+    'They were checked in, or joined or used the board during the meeting. The closed board asks only them and moderators to rate it.',
   ),
   rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
   ratedElsewhere: flag.describe('They rated it in another browser, and aren’t signed in here, so `rating` is null.'),
@@ -258,6 +258,12 @@ export const boardPage = boardView
       .exactOptional()
       .describe('During voting: how many participants it waits for, or has counted as `done`. Locked phones count.'),
     here: z.array(id).describe('The connected participants. Empty in the public view.'),
+    onCall: z
+      .array(id)
+      .exactOptional()
+      .describe(
+        'At a hybrid event: those of `people` who were checked in by their link to the call. Only for organizers and the event’s moderators.',
+      ),
     now: instant.describe('The server’s time, in milliseconds since 1970.'),
     going: z.boolean().describe('Whether this viewer has a confirmed RSVP.'),
     checkedIn: z.boolean().describe('Whether this viewer was checked in, which lets them join the closed board.'),

@@ -38,6 +38,12 @@ it('online, does not wait for someone who has left, but still counts them if the
   expect(await page()).toMatchObject({ inRoom: 2, done: 1 })
 })
 
+it('in person, does not wait for someone who looked from home shortly before the event was live', async () => {
+  const { page, locked, change } = await aVote('in-person')
+  await change(locked, { joinedAt: minutesAgo(30), seenAt: minutesAgo(30), attended: false })
+  expect((await page()).inRoom).toBe(1)
+})
+
 it('does not wait for someone who was removed', async () => {
   const { boardId, moderator, locked, page } = await aVote('in-person')
   accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: locked.guest ?? '' }))

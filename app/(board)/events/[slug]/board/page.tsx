@@ -51,7 +51,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok) return missingBoardPage()
 
-  const { me, kind, present, inRoom, here, now, going, checkedIn, joinCode, ...view } = board.value
+  const { me, kind, present, inRoom, here, onCall: _onCall, now, going, checkedIn, joinCode, ...view } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
