@@ -67,7 +67,7 @@ export const joinBoard = operation({
   identify: false,
   answers: { 200: answer },
   refusals: {
-    401: ['signed-out'],
+    401: ['not-joined', 'signed-out'],
     403: refusals[403] ?? [],
     404: ['no-such-board'],
     409: ['event-cancelled', 'id-reused', ...(refusals[409] ?? [])],

@@ -44,6 +44,8 @@ export function joinBoard(
   body: ParticipantBody,
   browser: string | null,
 ): Promise<Result<Answer>> {
+  if (body.again && senderKeyOf(claim) === null) return refuseVisitor(claim, boardId)
+
   return boardQueues().push(boardId, { type: 'join', claim, ...body, browser })
 }
 

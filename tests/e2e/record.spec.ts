@@ -89,7 +89,7 @@ test('what an organizer edits out stays off the public board, and an action come
   await Promise.all([ben.context().close(), outsider.context().close()])
 })
 
-test('a member who opens a private board learns its rule, and reads its notes only after joining', async ({
+test('a member who opens a private board learns its rule, and reads its notes without a press', async ({
   page,
   browser,
   baseURL,
@@ -114,10 +114,12 @@ test('a member who opens a private board learns its rule, and reads its notes on
   await moderate({ type: 'set-phase', phase: 'discussing' })
   await moderate({ type: 'start-topic', topicId })
   await moderate({ type: 'add-line', topicId, kind: 'note', text: 'Half of my team has to go' })
-  await expect.poll(async () => (await (await page.request.get(`/api/boards/${id}`)).json()).me).not.toBeNull()
-  await expect(page.getByText('These notes are only for people who take part')).toBeVisible()
-  await expect(page.getByText('Half of my team')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Join the discussion' }).click()
   await expect(page.getByText('Half of my team')).toBeVisible()
+
+  const visitor = await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage()
+  await visitor.goto(`/events/${slug}/board`)
+  await expect(visitor.getByText('These notes are only for people who take part')).toBeVisible()
+  await expect(visitor.getByText('Half of my team')).toHaveCount(0)
+  await visitor.context().close()
   await moderator.context().close()
 })

@@ -5,7 +5,7 @@ import { type BoardPage, getBoard } from '#lib/board/queries'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import { claimOf, post } from '#tests/season/browser'
-import { meetingOf, recordUse } from '#tests/season/meetings'
+import { isEarlyDiscussion, isOn, meetingOf, recordUse } from '#tests/season/meetings'
 import type { UserScene } from '#tests/season/step'
 import { isAppointed } from '#tests/season/users'
 
@@ -21,10 +21,21 @@ export async function look({ user, event }: Pick<UserScene, 'user' | 'event'>): 
   return getBoard(await claimOf(user, event), event.id)
 }
 
-/** Joins the board. A member's page does that by itself, which is only `watching`. */
+/** Has the board in sight and presses nothing. Sends the join that its page sends by itself. */
+export async function listen(scene: UserScene): Promise<Result<unknown>> {
+  const { user, event } = scene
+  const page = await look(scene)
+  if (!page.ok) return page
+
+  const isTakingPart = isOn(event) || isEarlyDiscussion(event)
+  if (isTakingPart && page.value.me) return join(scene, { again: true })
+  return user.account ? join(scene, isTakingPart ? {} : { watching: true }) : page
+}
+
+/** Joins the board. `watching` is what a member's hidden tab sends. */
 export async function join(
   { world, user, event }: UserScene,
-  options: { watching?: true; joinToken?: string; merge?: true } = {},
+  options: { watching?: true; again?: true; joinToken?: string; merge?: true } = {},
 ): Promise<Result<unknown>> {
   const watching = options.watching && user.account !== null
   const body = {
@@ -32,6 +43,7 @@ export async function join(
     name: user.name,
     joinToken: options.joinToken,
     merge: options.merge,
+    again: options.again,
     ...(user.account && { member: true }),
     ...(watching && { watching }),
   }

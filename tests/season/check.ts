@@ -10,6 +10,7 @@ import { invitations } from '#tests/season/oracles/invitations'
 import { kept } from '#tests/season/oracles/kept'
 import { offered } from '#tests/season/oracles/offered'
 import { onePerson } from '#tests/season/oracles/one-person'
+import { presence } from '#tests/season/oracles/presence'
 import { sayingNo } from '#tests/season/oracles/saying-no'
 import { secrets } from '#tests/season/oracles/secrets'
 import { seriesPrivacy } from '#tests/season/oracles/series-privacy'
@@ -45,6 +46,7 @@ const oracles: Oracle[] = [
   secrets,
   onePerson,
   agreement,
+  presence,
   offered,
   kept,
 ]

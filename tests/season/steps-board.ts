@@ -6,7 +6,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link-actions'
 import { rsvpActionBody } from '#lib/events/schema'
 import type { Result } from '#lib/result'
-import { join, look, type Order, send } from '#tests/season/boards'
+import { join, listen, look, type Order, send } from '#tests/season/boards'
 import { hasStarted, isJoinOpen, isOn, meetingOf, tookPart } from '#tests/season/meetings'
 import { authorAmong } from '#tests/season/oracles/twins'
 import { pick, type UserScene, userStep, weighted, which } from '#tests/season/step'
@@ -33,8 +33,15 @@ async function write(
   return done
 }
 
+export const listenOnBoard = userStep(
+  'PERSON has the board of EVENT in sight, and only listens',
+  [...anyone, 'organizer'],
+  {},
+  listen,
+)
+
 export const lookAtBoard = userStep(
-  'PERSON looks at the board of EVENT',
+  'PERSON opens the board of EVENT in a hidden tab',
   [...anyone, 'organizer'],
   {},
   async (scene) => {
@@ -333,6 +340,7 @@ export const rate = userStep(
 /** What can happen on a board that is open. */
 export const anyOpenStep = weighted(
   [3, lookAtBoard],
+  [3, listenOnBoard],
   [2, joinBoard],
   [1, strangerJoins],
   [2, propose],
@@ -354,6 +362,7 @@ export const anyOpenStep = weighted(
 /** What can happen on a board that is closed. */
 export const anyClosedStep = weighted(
   [1, lookAtBoard],
+  [1, listenOnBoard],
   [1, strangerJoins],
   [2, takeaway],
   [2, takeBack],

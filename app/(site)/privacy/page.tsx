@@ -49,6 +49,11 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       <Section title={t('What others can see')}>
         <Prose>
           {isMembersOnly(site) ? <WhatMembersSee /> : <WhatAnyoneSees />}
+          <p>
+            {t(
+              'If you’re signed in or have joined a board, having it on your screen during the event counts as taking part, even from home. People on the board then see your name. Organizers, moderators and hosts see that you came, and whether you used your link to the call. A discussion before the event shows your name too, but counts no attendance.',
+            )}
+          </p>
           <ul>
             <li>
               {t(

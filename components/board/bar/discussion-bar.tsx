@@ -3,7 +3,7 @@
 import { Pencil } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { takesPart } from '#components/board/live/people.ts'
+import { mayWriteNotes, takesPart } from '#components/board/live/people.ts'
 import { notesTopicOf } from '#components/board/live/stage-topics.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -41,7 +41,7 @@ export function DiscussionBar(): ReactNode {
 
 function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   const joined = useBoard(takesPart)
-  const hasNotes = useBoard((state) => notesTopicOf(state) !== undefined)
+  const mayAddNote = useBoard((state) => mayWriteNotes(state) && notesTopicOf(state) !== undefined)
   const isSeated = useBoard(({ table }) => table !== null)
   const tables = useTableComponents()
   const openDialog = useDialog()
@@ -54,7 +54,7 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
   const leadsWithNotes = isInPerson && !mustChoose && !mayRunTable
   return (
     <>
-      {hasNotes ? (
+      {mayAddNote ? (
         <Button variant={leadsWithNotes ? 'primary' : 'secondary'} className="note-button" onClick={sendOrBeginNote}>
           <Icon of={Pencil} size={18} />
           <span className="button-word">{t('Add a note')}</span>

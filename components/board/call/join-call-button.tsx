@@ -19,16 +19,15 @@ export function JoinCallButton({ url, className }: { url: string; className: str
       <span className="button-word">{t('Join online')}</span>
     </>
   )
-  const { boardId, store, takePart, join } = useBoardLive()
+  const { boardId, store, join } = useBoardLive()
 
-  /** Like Join on the link's own page, this press counts as taking part on the board. */
+  /** Like Join on the link's own page, this press also puts the link's guest on the board. */
   function joinBoardToo(): void {
     const { me, viewer, underway } = store.get()
     if (!underway) return
 
     rememberCallLink(boardId, url)
-    if (me) void takePart(me.name)
-    else if (viewer.seat) void join(viewer.seat.name)
+    if (!me && viewer.seat) void join(viewer.seat.name)
   }
 
   const personalLinks = paths.join('')

@@ -18,7 +18,7 @@ export function TimeSpent(): ReactNode {
   const facts = [
     t('{count, plural, one {# topic} other {# topics}}', { count: topics.length }),
     t('{count, plural, one {# minute} other {# minutes}}', { count: elapsedMinutesOf(parts) }),
-    t('{count, plural, one {# person} other {# people}}', { count: people }),
+    t('{count, plural, one {# person} other {# people}} on the board', { count: people }),
   ]
   return (
     <section aria-labelledby="time-spent" className="time-spent">

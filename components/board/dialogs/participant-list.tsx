@@ -6,7 +6,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { isModerator } from '#components/board/live/people.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
+import { OnCallBadge, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { HaveSeatButton } from '#components/board/seat/have-seat-button.tsx'
 import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
@@ -63,6 +63,7 @@ function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName:
       <div className="person-facts">
         <PersonName person={person} marksGuests={moderator} />
         {hasEqualName ? <Badge tone="no">{t('Same name')}</Badge> : null}
+        <OnCallBadge id={id} />
         <PersonStatus id={id} />
         {table ? <span className="fact text-muted">{t('Table {table}', { table })}</span> : null}
         {moderates ? <Badge>{t('Moderator')}</Badge> : null}

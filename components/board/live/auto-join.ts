@@ -1,3 +1,4 @@
+import { type Occasion, occasionOf } from '#lib/board/rules/meeting-time'
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import { perLanguage } from '#lib/language'
@@ -6,6 +7,7 @@ import type { BoardServer } from './board-api-client.ts'
 import type { Refusal } from './command-outbox.ts'
 import { isMeetingUnderway } from './meeting-time.ts'
 import type { BoardStore } from './store.ts'
+import { isTabHidden } from './tab-visibility.ts'
 
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
 const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
@@ -20,6 +22,9 @@ const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re 
 /** A margin for clock error, so that the join request does not reach the server before the meeting has opened. */
 const clockSlackMs = 2_000
 
+const firstRetryMs = 1_000
+
+/** Sends the joins that need no press. Call `join` with every message of the stream, which also retries them. */
 export function createBoardAutoJoiner(
   server: Pick<BoardServer, 'join'>,
   store: BoardStore,
@@ -28,8 +33,9 @@ export function createBoardAutoJoiner(
 ) {
   let joinsLeft = 3
   let joining = false
-  let askedForList = false
-  let askedToTakePart = false
+  /** The page takes part once for each occasion. A second time would undo that a guest has canceled in another tab. */
+  let takesPartIn: Occasion | null = null
+  let retry = { at: 0, afterMs: firstRetryMs }
 
   const isSessionEnded = ({ code }: Refusal): boolean =>
     store.get().viewer.member !== null && sessionEndedCodes.has(code)
@@ -39,51 +45,61 @@ export function createBoardAutoJoiner(
     reconnect()
   }
 
-  /**
-   * Puts the member on the board's list of people once the meeting has opened, by sending another join request. Only
-   * boards under the Chatham House Rule need this: their list leaves out members who have only proposed a topic.
-   */
-  async function addToPeopleList(): Promise<void> {
-    const { view, me, meeting } = store.get()
-    const hasStarted = isMeetingUnderway(view, meeting, now() - clockSlackMs)
-    if (askedForList || !view.settings.chathamHouse || !hasStarted || !me || me.removed) return
-    if (view.people.some(({ id }) => id === me.id)) return
-    askedForList = true
-    const outcome = await server.join({ id: newId(), name: me.name, member: true, watching: true })
-    if (!outcome.ok && outcome.refusal.code === 'unreachable') askedForList = false
+  function currentOccasion(): Occasion | null {
+    const { view } = store.server()
+    const { meeting } = store.get()
+    const at = now() - clockSlackMs
+    if (!meeting || view.cancelled || !isMeetingUnderway(view, meeting, at)) return null
+
+    return occasionOf(view, meeting, at)
   }
 
-  /**
-   * Counts a member who was only watching as taking part. Otherwise Check-in would show them as here at the very moment
-   * that their anonymous topic appears.
-   */
-  async function takePart(): Promise<void> {
-    const { me, underway } = store.get()
-    if (askedToTakePart || !underway || !me || me.removed || me.tookPart) return
-
-    askedToTakePart = true
-    const outcome = await server.join({ id: newId(), name: me.name, keepName: true, member: true })
-    if (!outcome.ok && outcome.refusal.code === 'unreachable') askedToTakePart = false
-  }
-
-  /**
-   * Joins a signed-in member to the board automatically, which does not count as taking part. Moderators join at any
-   * time, and others when they have the board open during the event. Outside the event, a member joins on starting to
-   * type (`writing`). If they joined only on posting, their name would appear together with their anonymous topic.
-   */
+  /** @param writing - the member has begun a topic */
   async function join(writing = false): Promise<void> {
-    const { view, viewer, joined, me, meeting } = store.get()
+    // `me` is null for a visitor, on the wall, and if the board does not admit this member.
+    const { me } = store.get()
+    if (!me || me.removed) return
+
+    const occasion = currentOccasion()
+    if (!occasion) takesPartIn = null
+
+    return occasion && !isTabHidden() ? takePart(me, occasion) : joinAsWatcher(writing)
+  }
+
+  /** Counts the viewer as taking part. `me.tookPart` can't spare the request, since a check-in sets it too. */
+  async function takePart({ name }: Me, occasion: Occasion): Promise<void> {
+    if (takesPartIn === occasion || now() < retry.at) return
+    takesPartIn = occasion
+
+    // Another tab may have changed whom the cookies name. With `again`, that adds no one.
+    const who = store.get().joined ? ({ again: true } as const) : ({ member: true } as const)
+    // An imported member may have no name. The request needs one, but the board uses the name that it knows.
+    const outcome = await server.join({ id: newId(), name: name || t('Someone'), ...who })
+    if (outcome.ok) return
+
+    takesPartIn = null
+    retry = { at: now() + retry.afterMs, afterMs: retry.afterMs * 2 }
+    if (isSessionEnded(outcome.refusal)) endSession()
+  }
+
+  /**
+   * Adds a member to the board without counting them. Moderators join at any time, and others once the board is in use.
+   * Before that, they join on starting to type. If they joined only on posting, their name would appear together with
+   * their anonymous topic.
+   */
+  async function joinAsWatcher(writing: boolean): Promise<void> {
+    const { view, viewer, joined, meeting } = store.get()
     const name = viewer.member?.name
-    // `me` is null if the board does not admit this member.
-    if (!name || joinsLeft === 0 || !me) return
-    if (joined) return writing ? takePart() : addToPeopleList()
-    if (joining) return
+    if (!name || joined || joining || joinsLeft === 0) return
+
     const waits = view.stage === 'before' && !viewer.moderator && !isMeetingUnderway(view, meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
+
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })
     // On success, the stream sends the new participant. After a failure, the next stream message or keystroke retries.
     if (outcome.ok) return
+
     joining = false
     if (!writing || outcome.refusal.code !== 'unreachable') joinsLeft -= 1
     if (isSessionEnded(outcome.refusal)) endSession()

@@ -153,6 +153,7 @@ export function createBoardLive(
     present,
     inRoom = store.get().inRoom,
     here,
+    onCall,
     now: _now,
     going: _going,
     checkedIn: _checkedIn,
@@ -164,7 +165,7 @@ export function createBoardLive(
       store.applyMe(me)
       const { away, longAway } = store.get()
       store.setPresence({ present, inRoom, away, longAway })
-      store.setHere(here)
+      store.setHere(here, onCall)
     })
 
     outbox.dropConfirmed(view.version)
@@ -246,6 +247,7 @@ export function createBoardLive(
     connection.wake()
     void clock.measure()
     outbox.retryNow()
+    void membership.join()
   }
 
   const visibility = watchTabVisibility(
@@ -392,17 +394,14 @@ export function createBoardLive(
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
-    /** Refetches who has the board open. The rest of the response is ignored, as it may be older than the view. */
+    /** Refetches who has the board open, and who is on the call. The rest of the answer may be older than the view. */
     refreshPresence: (): void =>
       void server.read().then(
-        ({ here }) => store.setHere(here),
+        ({ here, onCall }) => store.setHere(here, onCall),
         () => undefined,
       ),
     /** Joins a member when they start typing. Joining only on posting would reveal who wrote an anonymous topic. */
     joinOnTyping: (): void => void membership.join(true),
-    /** Sends a join that counts as taking part. It unlocks private notes for someone who came early or only watched. */
-    takePart: (name: string): Promise<Outcome> =>
-      server.join({ id: newId(), name, keepName: true, ...(store.get().viewer.member && { member: true as const }) }),
     join,
     adoptSignIn,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */

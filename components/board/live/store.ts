@@ -76,6 +76,8 @@ export type BoardState = {
   inRoom: number
   /** The ids of the participants who had the board open at the last presence refresh. Null before the first refresh. */
   here: readonly Id[] | null
+  /** Who was on the call at that refresh. Empty unless the viewer may know. */
+  onCall: readonly Id[]
   /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
   away: boolean
   longAway: boolean
@@ -147,6 +149,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     present: first.present,
     inRoom: first.inRoom ?? 0,
     here: null,
+    onCall: [],
     away: false,
     longAway: false,
     meeting: first.meeting ?? null,
@@ -284,7 +287,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       server = { ...server, me: null }
 
       const news = announcement(member ? t('You’re signed out.') : t('Your link no longer works.'), 'own')
-      recompute({ viewer, signedOut: member !== null, news })
+      recompute({ viewer, signedOut: member !== null, onCall: [], news })
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => recompute({ pending, stuck }),
     setConnectionState(nextState: ConnectionState): void {
@@ -314,7 +317,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     },
 
     setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
-    setHere: (here: readonly Id[]): void => setState({ here }),
+    setHere: (here: readonly Id[], onCall: readonly Id[] = []): void => setState({ here, onCall }),
     setMissed(lines: readonly MissedLine[]): void {
       const missed = filterStillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')

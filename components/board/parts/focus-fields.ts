@@ -3,9 +3,6 @@ import type { DialogRequest } from './dialog-context.ts'
 /** Focuses the card's note field if that is open, else the main one. An iPhone opens its keyboard only during the tap. */
 export function focusNoteField(card?: Element | null): void {
   const field = card?.querySelector('textarea') ?? document.querySelector<HTMLElement>('[data-key="line"]')
-  // In the place of private notes, this is the button that joins the discussion.
-  if (field?.matches('button')) field.click()
-
   field?.focus({ preventScroll: true })
   field?.scrollIntoView({ behavior: 'instant' })
 }

@@ -1,9 +1,11 @@
 'use client'
 
+import { Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
@@ -28,6 +30,19 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
         {marksGuests && person.guest ? <span className="text-muted"> {t('(guest)')}</span> : null}
       </span>
     </span>
+  )
+}
+
+/** For People and raised hands only. Beside a topic, a note or a thumb, it would name a lone caller. */
+export function OnCallBadge({ id }: { id: Id }): ReactNode {
+  const isOnCall = useBoard(({ onCall }) => onCall.includes(id))
+  if (!isOnCall) return null
+
+  return (
+    <Badge>
+      <Icon of={Video} size={14} />
+      {t('On the call')}
+    </Badge>
   )
 }
 

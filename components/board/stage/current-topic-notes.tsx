@@ -13,7 +13,6 @@ import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
-import { PrivateNotesNotice } from './private-notes-notice.tsx'
 
 /**
  * The notes of the current topic, or of the one that just ended. The field stays while topics change, so that no one
@@ -46,7 +45,9 @@ export function CurrentTopicNotes(): ReactNode {
       {topic?.status === 'discussed' ? (
         <p className="fact text-muted">{t('On “{title}”', { title: bidiIsolate(topic.title) })}</p>
       ) : null}
-      {withheld ? <PrivateNotesNotice /> : null}
+      {withheld ? (
+        <p className="text-muted">{t('These notes are only for people who take part in the event.')}</p>
+      ) : null}
       {count === 0 && !withheld ? (
         <p className="fact text-muted">
           {mayWrite ? t('Worth remembering? Add a note, a takeaway, or a decision.') : t('No notes yet.')}

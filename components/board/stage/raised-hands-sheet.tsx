@@ -8,7 +8,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
+import { OnCallBadge, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -28,6 +28,7 @@ export function RaisedHandsSheet({ close }: { close: () => void }): ReactNode {
         {hands.map((person) => (
           <li key={person.id}>
             <PersonName person={person} />
+            <OnCallBadge id={person.id} />
             <PersonStatus id={person.id} fresh={runs} />
             {runs ? <RaisedHandButtons topicId={topicId} person={person} close={close} /> : null}
           </li>

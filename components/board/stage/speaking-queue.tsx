@@ -7,7 +7,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
 import { MoreButton } from '#components/board/parts/more-button.tsx'
-import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
+import { OnCallBadge, PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { t } from '#lib/translation/t'
@@ -30,6 +30,7 @@ export function SpeakingQueue(): ReactNode {
             {nextSpeakersText(
               <>
                 <PersonName person={next} />
+                <OnCallBadge id={next.id} />
                 {runs ? <PersonStatus id={next.id} /> : null}
               </>,
               hands.length - 1,

@@ -98,7 +98,7 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
         <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
           <li>
             {t(
-              '“Came” counts people who were checked in, used their link to the call, took part on the board, or voted on paper. It can be too low. A number in the published notes replaces it.',
+              '“Came” counts people who were checked in, used their link to the call, were on the board during the event, or voted on paper. We never match names, so it can be a little off. A number in the published notes replaces it.',
             )}
           </li>
           <li>{t('“First time” means that this site has no record of an earlier visit.')}</li>

@@ -53,6 +53,12 @@ export const participantBody = z.strictObject({
     .literal(true)
     .optional()
     .describe('Set this for a member who has only opened the board. Joining then doesn’t count as taking part.'),
+  again: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Set this to take part as the participant that the cookies name. If they name none, the request is refused instead of adding one.',
+    ),
   code: z
     .string()
     .max(40, { error: tLater('That’s too long. The limit is {max} characters.', { max: 40 }) })

@@ -19,6 +19,7 @@ export type BoardRequest =
       name: string
       member?: true | undefined
       watching?: true | undefined
+      again?: true | undefined
       merge?: true | undefined
       keepName?: true | undefined
       code?: string | undefined

@@ -202,6 +202,7 @@ export class CommandBatch {
     if (who) this.#claimGuest(who, claim, request.merge)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     if (here) return this.#joinAgain(here, request, who)
+    if (request.again) return refuseNotJoined(claim)
 
     const { name, code, watching } = request
     const listed = this.#isListedBy(request, who)
@@ -236,6 +237,8 @@ export class CommandBatch {
   /** Admits a new browser with a seat, and merges its guest, if it has one. */
   #admitSeat(request: JoinRequest, who: SeatIdentity, browser: string, guestId: Id | null): Result<Answer> {
     const { claim, id, code, watching } = request
+    if (request.again) return refuseNotJoined(claim)
+
     const name = request.keepName ? who.name : request.name
     const hash = commandHashOf({ id, browser })
     const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))

@@ -138,6 +138,36 @@ it('refuses “Not you?” at a draft, as if it didn’t exist', async () => {
   await send(forgetRoute, { slug: (await anEvent({ status: 'draft' })).slug }, {}, 404)
 })
 
+describe('the join that an open board sends by itself', () => {
+  const joinAgain = ({ boardId }: Call, status: number) =>
+    send(participantsRoute, { boardId }, { id: newId(), name: 'Nora', again: true }, status)
+
+  it.each(['a name', 'a link'])('counts a guest who joined earlier with %s', async (way) => {
+    const call = await aCall()
+    await call.join(way === 'a link' ? { joinToken: call.ana.token } : {})
+    await db().participant.updateMany({ data: { attended: false } })
+    await db().board.updateMany({ data: { version: { increment: 1 } } })
+    expect(await call.me()).not.toHaveProperty('tookPart')
+
+    await joinAgain(call, 200)
+    expect(await call.me()).toMatchObject({ tookPart: true })
+  })
+
+  it('adds no one after another tab has left the board, opened another guest’s link, or signed in', async () => {
+    const call = await aCall()
+    await call.join({})
+
+    await send(leaveRoute, { boardId: call.boardId }, {})
+    await joinAgain(call, 401)
+    await send(seatRoute, { token: call.ana.token })
+    await joinAgain(call, 401)
+    keep(await sessionCookie(call.ben.member.sessionId))
+    await joinAgain(call, 401)
+
+    expect(await db().participant.count()).toBe(1)
+  })
+})
+
 describe('“I’m someone else” beside Join', () => {
   it('forgets everyone if the browser remembers the link’s guest', async () => {
     const call = await aCall()

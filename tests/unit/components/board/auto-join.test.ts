@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createBoardAutoJoiner } from '#components/board/live/auto-join.ts'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
@@ -7,6 +7,10 @@ import { aBoard, noon } from '#tests/unit/board/boards'
 
 const unreachable: Outcome = { ok: false, refusal: { code: 'unreachable', message: 'Not now.' } }
 const justCame = { code: 'join-first', message: 'Join first.' }
+
+const setVisibility = (visibilityState: string) => void vi.stubGlobal('document', { visibilityState })
+beforeEach(() => setVisibility('visible'))
+afterEach(() => void vi.unstubAllGlobals())
 
 /** The page of Bo, a member, before the meeting. It gets these answers in turn, the last one repeatedly. */
 function aPage(answers: Outcome[], who: 'a member' | 'a visitor' | 'joined' = 'a member') {
@@ -76,13 +80,110 @@ it('joins first if an anonymous topic was sent before its author had joined, and
   expect(joins).toEqual(['Bo'])
 })
 
-it('counts a watching member as taking part with the first letter of a topic, during the event', async () => {
-  const times = { startsAt: new Date(noon).toISOString(), endsAt: new Date(noon + 3_600_000).toISOString() }
-  const { store, join, joins } = aPage([{ ok: true }], 'joined')
-  store.setPresence({ present: 1, away: false, meeting: { title: 'May', hasTime: true, timeZone: 'UTC', ...times } })
-  await join()
-  expect(joins).toEqual([])
+describe('taking part', () => {
+  const minute = 60_000
+  const bo = { id: 'person-bo', name: 'Bo' }
 
-  await Promise.all([join(true), join(true)])
-  expect(joins).toEqual(['Bo'])
+  /** Bo's open board, of an event that starts in so many minutes. `sent` says of each join whether it counts. */
+  function anOpenBoard({ startsIn = 0, member = true, joined = true, hasTime = true, view = {}, me = {} } = {}) {
+    const board = aBoard()
+    const page = { now: noon, answer: { ok: true } as Outcome, sent: [] as string[] }
+    const meetingIn = (minutes: number) => ({
+      ...{ title: 'May', hasTime, timeZone: 'UTC' },
+      startsAt: new Date(noon + minutes * minute).toISOString(),
+      endsAt: new Date(noon + (minutes + 60) * minute).toISOString(),
+    })
+    const own = privateViewOfParticipant(board, 'bo', false)
+    const first = {
+      view: { ...viewBoard(board, 'public'), ...view },
+      me: joined && own ? { ...own, ...me } : null,
+      present: 0,
+      meeting: meetingIn(startsIn),
+    }
+
+    const now = () => page.now
+    const store = createBoardStore(first, { member: member ? bo : null, moderator: false, going: false }, now)
+    const server = {
+      async join({ watching }: { watching?: true }) {
+        page.sent.push(watching ? 'watches' : 'takes part')
+        return page.answer
+      },
+    }
+    const moveTo = (minutes: number) => store.setPresence({ present: 0, away: false, meeting: meetingIn(minutes) })
+    return Object.assign(
+      page,
+      { moveTo },
+      createBoardAutoJoiner(server, store, () => undefined, now),
+    )
+  }
+
+  it.each([
+    ['a member who is new to the board', { joined: false }],
+    ['a member who voted at home', {}],
+    ['a guest who gave their name at home', { member: false }],
+    ['a checked-in guest, for whose locked phone votes must wait', { me: { tookPart: true } }],
+  ])('takes one request for %s', async (_who, setting) => {
+    const { join, sent } = anOpenBoard(setting)
+    await Promise.all([join(), join(true)])
+    await join()
+    expect(sent).toEqual(['takes part'])
+  })
+
+  it.each([
+    ['for a visitor, the wall, or a link that no one has confirmed', { member: false, joined: false }],
+    ['for someone who was removed', { me: { removed: true } }],
+    ['while voting days ahead', { startsIn: 3_000, view: { stage: 'running', phase: 'voting' } }],
+    ['after the event', { startsIn: -61 }],
+    ['on a closed board', { view: { stage: 'closed', phase: 'closed' } }],
+    ['at a canceled event', { view: { cancelled: true } }],
+    ['on the day of an event without a time, until its board runs', { startsIn: -30, hasTime: false }],
+  ])('does not happen %s', async (_when, setting) => {
+    const { join, sent } = anOpenBoard(setting)
+    await join()
+    expect(sent).toEqual([])
+  })
+
+  it('waits until a hidden tab is visible', async () => {
+    const { join, sent } = anOpenBoard({ joined: false })
+    setVisibility('hidden')
+    await join()
+    expect(sent).toEqual(['watches'])
+
+    setVisibility('visible')
+    await join()
+    expect(sent).toEqual(['watches', 'takes part'])
+  })
+
+  it('happens in an early discussion, and again once the server surely has the event as live', async () => {
+    const page = anOpenBoard({ startsIn: 20, view: { stage: 'running', phase: 'discussing' } })
+    await page.join()
+    page.now += 5 * minute
+    await page.join()
+    expect(page.sent).toHaveLength(1)
+
+    page.now += 2_000
+    await page.join()
+    expect(page.sent).toHaveLength(2)
+  })
+
+  it('happens again on a page that stayed open while the event was postponed', async () => {
+    const page = anOpenBoard()
+    await page.join()
+    page.moveTo(120)
+    await page.join()
+    page.now += 120 * minute
+    await page.join()
+    expect(page.sent).toEqual(['takes part', 'takes part'])
+  })
+
+  it.each(['unreachable', 'board-overloaded'])('is tried again after “%s”, with growing pauses', async (code) => {
+    const page = anOpenBoard()
+    page.answer = { ok: false, refusal: { code, message: 'Not now.' } }
+    for (; page.now < noon + 10_000; page.now += 500) await page.join()
+    expect(page.sent).toHaveLength(4)
+
+    page.answer = { ok: true }
+    for (; page.now < noon + 2 * minute; page.now += 500) await page.join()
+    expect(page.sent).toHaveLength(5)
+  })
 })

@@ -15,11 +15,13 @@ import {
   limitBoardJoins,
   limitGuestsPerNetwork,
 } from '#lib/http/rate-limits'
-import { ok } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 
 /** Joins a board: as the signed-in member, with a seat, or as a guest with a name. The last two get a cookie. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
+  if (body.again) return joinAgain(await readClaim(cookies, boardId), boardId, body)
+
   // Apply the rate limit even to requests with a session cookie, because that session may have ended.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
@@ -52,6 +54,15 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     if (!isNewParticipant) await guests?.value()
   }
 })
+
+/** Every open board sends this during the event. It adds no one, so it needs no cookie, and no limit for a network. */
+async function joinAgain(claim: Claim, boardId: string, body: ParticipantBody): Promise<Response | Result<never>> {
+  const joined = await joinBoard(claim, boardId, body, null)
+  if (!joined.ok) return joined
+
+  const { version, participantId } = joined.value
+  return Response.json({ version, participantId }, { headers: { 'cache-control': 'no-store' } })
+}
 
 /** The claim of the cookies. The seat of a personal link replaces the one that the browser had. */
 async function readClaimWithLink(cookies: string | null, boardId: string, joinToken?: string): Promise<Claim> {
