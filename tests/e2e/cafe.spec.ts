@@ -1,9 +1,7 @@
 import { expect, type Page } from '@playwright/test'
-import { findLibfaketime } from '#tests/commands/testing/clock'
 import { bottomBar, choosePhase } from '#tests/support/board-page'
-import { needs, test } from '#tests/support/browser'
-import { Clock } from '#tests/support/evening/clock'
-import { secondThursdayOf, startMonthlyCommunity, year } from '#tests/support/evening/community'
+import type { Clock } from '#tests/support/evening/clock'
+import { secondThursdayOf, startMonthlyCommunity } from '#tests/support/evening/community'
 import {
   expectInSight,
   expectToSee,
@@ -13,23 +11,13 @@ import {
   typeInto,
 } from '#tests/support/evening/in-sight'
 import { pressInMail } from '#tests/support/evening/mailbox'
-import {
-  aGuest,
-  aPhone,
-  button,
-  expectToRead,
-  type Guest,
-  press,
-  propose,
-  untilSaved,
-} from '#tests/support/evening/people'
+import { button, expectToRead, type Guest, press, propose, untilSaved } from '#tests/support/evening/people'
+import { test, tonight } from '#tests/support/evening/setup'
 import { Tally } from '#tests/support/evening/tally'
 import { guestWords } from '#tests/support/guest'
-import { OwnSite } from '#tests/support/own-site'
+import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
 
-// Eight people at a café table, with seven phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
-
-const tonight = (time: string) => new Date(`${secondThursdayOf('02')}T${time}Z`)
+// Nine people at a café table, with eight phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
 
 const skew = 'Clock skew war stories'
 const mesh = 'Do we need a service mesh at 20 services?'
@@ -40,7 +28,6 @@ const lastReminder = /Starting soon.*#2/
 const tally = new Tally<Guest>()
 /** From Organize to the published notes, without her own votes and notes. */
 const moderatorsTaps: string[] = []
-let site: OwnSite
 let clock: Clock
 /** What the QR code says. */
 let scanned: string
@@ -60,18 +47,13 @@ let eli: Guest
 let fay: Guest
 /** Votes on paper, and never uses his phone. */
 let gus: Guest
+/** Opens the board by her last reminder, puts her phone away, and listens. */
+let hana: Guest
 
-test.use({ timezoneId: 'UTC', locale: 'en-US' })
+test.beforeEach(async ({ evening }) => {
+  clock = evening.clock
 
-test.beforeEach(async ({ browser }) => {
-  const libfaketime = await findLibfaketime()
-  needs('the package faketime', libfaketime)
-
-  site = await OwnSite.prepare('cafe')
-  clock = new Clock(site, libfaketime)
-  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
-
-  const called = (name: string) => aGuest(name, browser, site.url, clock)
+  const called = evening.aGuest
   olga = await called('Olga')
   ana = await called('Ana')
   ben = await called('Ben')
@@ -80,31 +62,26 @@ test.beforeEach(async ({ browser }) => {
   eli = await called('Eli')
   fay = await called('Fay')
   gus = await called('Gus')
-  danasMailApp = await aPhone(browser, site.url, clock)
-})
-
-test.afterEach(async ({ browser }) => {
-  await Promise.all(browser.contexts().map((context) => context.close()))
-  await site?.remove()
-  clock?.remove()
+  hana = await called('Hana')
+  danasMailApp = await evening.aPhone()
 })
 
 test('an evening in a café has every number right, and each step in sight on a phone', async () => {
   test.setTimeout(1_500_000)
   await test.step('Olga starts a community, and January leaves two topics', meetInJanuary)
-  await test.step('four guests save seats', saveSeats)
+  await test.step('five guests save seats', saveSeats)
   await test.step('Dana brings up a left-over topic and votes, in her mail app', voteAhead)
-  await test.step('three guests come by their last reminder', comeByReminder)
+  await test.step('four guests come by their last reminder', comeByReminder)
   await test.step('Olga shows the code, and two people walk in', walkIn)
   await test.step('Dana scans the code, and finds her own seat', findOwnSeat)
-  await test.step('voting waits for a locked phone and an offline one', voteWithoutTwo)
+  await test.step('voting waits for two locked phones and an offline one', voteWithoutThree)
   await test.step('Gus votes on paper', voteOnPaper)
   await test.step('the discussion starts, and Chen’s vote is too late', startDiscussion)
   await test.step('a phone that wrote a note shows each topic', takeNotes)
   await test.step('the thumb vote counts the same room', voteWithThumbs)
   await test.step('when no topic fits, Olga starts the closing round', startClosingRound)
   await test.step('everyone has a takeaway and a rating, and Eli asks for the notes', closeTheHour)
-  await test.step('Olga publishes the notes, and every page says that eight came', publishNotes)
+  await test.step('Olga publishes the notes, and every page says that nine came', publishNotes)
 
   expect(moderatorsTaps.length, moderatorsTaps.join(', ')).toBeLessThanOrEqual(20)
 })
@@ -130,7 +107,7 @@ async function meetInJanuary() {
 async function saveSeats() {
   await clock.startDay(new Date(+tonight('12:00') - 3 * 86_400_000))
 
-  for (const guest of [ana, ben, chen, dana]) {
+  for (const guest of [ana, ben, chen, dana, hana]) {
     const device = guest === dana ? danasMailApp : guest.phone
     await device.goto('/')
     await press(device, /^Save (a|my) seat/)
@@ -166,7 +143,7 @@ async function comeByReminder() {
   for (const guest of tally.seats) await guest.mail(lastReminder)
   await clock.skipTo(tonight('17:55'))
 
-  for (const guest of [ana, ben, chen]) {
+  for (const guest of [ana, ben, chen, hana]) {
     await pressInMail(guest.phone, await guest.mail(lastReminder), /board/)
     await expect(guest.phone).toHaveURL(/\/board$/)
     await expect(guest.phone.getByLabel('Your name')).toBeHidden()
@@ -233,13 +210,14 @@ async function findOwnSeat() {
   await tally.expectOnPage(dana, phone, 'here', 'votesLeft')
 }
 
-async function voteWithoutTwo() {
+async function voteWithoutThree() {
   await clock.skipTo(tonight('18:06'))
   await untilSaved(olga.phone, () => moderatorTaps('Start voting'))
   await expectWholeInHeader(olga.phone, 'You started voting')
   await expectWholeInHeader(chen.phone, /Voting.*Event ends in 5\d min/)
 
   await lock(ben)
+  await lock(hana)
   await chen.phone.context().setOffline(true)
   await press(chen.phone, `Vote for ${mesh}`)
   await expectWholeInHeader(chen.phone, 'Offline: 1 change waiting')
@@ -253,13 +231,13 @@ async function voteWithoutTwo() {
   await vote(eli, backpressure, failover, mesh)
   await vote(fay, backpressure, skew, mesh)
   await tally.expectOnPage(olga, olga.phone, 'here', 'doneVoting')
-  await expectToSee(olga.phone, '5 of 7 done')
-  await keepScreen(olga.phone, '12 moderator waits for two')
+  await expectToSee(olga.phone, '5 of 8 done')
+  await keepScreen(olga.phone, '12 moderator waits for three')
   await keepScreen(fay.phone, '13 walk-in has voted')
 
   await unlock(ben)
   await vote(ben, backpressure, failover, skew)
-  await expectToSee(olga.phone, '6 of 7 done')
+  await expectToSee(olga.phone, '6 of 8 done')
 }
 
 async function voteOnPaper() {
@@ -275,7 +253,7 @@ async function voteOnPaper() {
   tally.onPaper.add(gus)
 
   await expect(olga.phone.getByRole('dialog')).toBeHidden()
-  await expectToSee(olga.phone, '6 of 7 done · 1 on paper')
+  await expectToSee(olga.phone, '6 of 8 done · 1 on paper')
   await expectWholeInHeader(olga.phone, /You entered paper votes/)
 }
 
@@ -330,7 +308,7 @@ async function voteWithThumbs() {
     await untilSaved(guest.phone, () => tap(guest.phone, 'Thumb up: more time'))
     tally.thumbs.set(guest, 'up')
   }
-  await expectToSee(olga.phone, '5 of 7 voted')
+  await expectToSee(olga.phone, '5 of 8 voted')
   await keepScreen(olga.phone, '21 moderator sees the thumbs')
   await keepScreen(fay.phone, '22 walk-in shows a thumb')
   await expect(button(olga.phone, 'Closing round')).toBeHidden()
@@ -353,11 +331,13 @@ async function startClosingRound() {
 }
 
 async function closeTheHour() {
+  await unlock(hana)
+
   // Fay finds the field for her address before she has a takeaway.
   await fay.phone.getByLabel('Your email address').fill(fay.email)
   await fay.phone.evaluate(() => scrollTo(0, 0))
 
-  for (const [at, guest] of [ana, ben, chen, dana, fay, eli].entries()) {
+  for (const [at, guest] of [ana, ben, chen, dana, hana, fay, eli].entries()) {
     const { phone } = guest
     await expectWholeInHeader(phone, 'Closing round')
     await expectToSee(phone, 'Was the hour worth your time?')
@@ -384,8 +364,9 @@ async function closeTheHour() {
 
 async function publishNotes() {
   const { phone } = olga
-  await tally.expectOnPage(olga, phone, 'came')
+  await tally.expectOnPage(olga, phone, 'onBoard')
   await olga.mail(/^Draft of the notes.*#2/)
+  await expectDraft(phone, await eventIdOf(phone)).toContain(`said number ${tally.ratings.size - 1}`)
   await moderatorTaps('Edit notes')
   await keepScreen(phone, '30 moderator edits the notes')
   // The button is below the draft, which she reads first.

@@ -1,27 +1,16 @@
 import { expect, type Page } from '@playwright/test'
-import { findLibfaketime } from '#tests/commands/testing/clock'
 import { chooseInTimer, choosePhase } from '#tests/support/board-page'
-import { needs, test } from '#tests/support/browser'
-import { Clock } from '#tests/support/evening/clock'
-import { secondThursdayOf, startMonthlyCommunity, year } from '#tests/support/evening/community'
+import type { Clock } from '#tests/support/evening/clock'
+import { startMonthlyCommunity } from '#tests/support/evening/community'
 import { linkLabeled, pressInMail } from '#tests/support/evening/mailbox'
-import {
-  aPerson,
-  button,
-  enterCall,
-  expectToRead,
-  type Person,
-  press,
-  propose,
-  untilSaved,
-} from '#tests/support/evening/people'
+import { button, enterCall, expectToRead, type Person, press, propose, untilSaved } from '#tests/support/evening/people'
+import { test, tonight } from '#tests/support/evening/setup'
 import { type Kind, Tally } from '#tests/support/evening/tally'
-import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/guest'
-import { OwnSite } from '#tests/support/own-site'
+import { confirmSeat, expectSeatSaved, guestWords, joinBoardAs } from '#tests/support/guest'
+import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
 
 // Guests know only the site's address. From there they follow emails and visible buttons, and never reload a page.
 
-const tonight = (time: string) => new Date(`${secondThursdayOf('02')}T${time}Z`)
 const daysBefore = (days: number) => new Date(+tonight('18:10') - days * 86_400_000)
 
 const [retries, queues, pagers] = ['Retry budgets', 'Bounded queues', 'Quiet pagers']
@@ -33,7 +22,6 @@ const aboutTopics = /^(Vote on topics|Propose a topic|See the topics)/
 const toCall = /^Join/
 
 const tally = new Tally<Person>()
-let site: OwnSite
 let clock: Clock
 let callUrl: string
 /** The organizer. */
@@ -44,25 +32,20 @@ let nina: Person
 let ivan: Person
 /** Is a regular since January. */
 let rita: Person
-/** Only listens, and leaves early. */
+/** Presses only Join, and leaves early. */
 let lisa: Person
 /** Comes late, without a seat. */
 let theo: Person
 /** Ivan's colleague, of whom the site knows nothing. */
 let cole: Person
+/** Gives only a name, and votes days ahead. At the event he opens the board, and presses nothing. */
+let max: Person
 
-test.use({ timezoneId: 'UTC', locale: 'en-US' })
+test.beforeEach(async ({ evening }) => {
+  clock = evening.clock
+  callUrl = `${evening.site.url}/robots.txt`
 
-test.beforeEach(async ({ browser }) => {
-  const libfaketime = await findLibfaketime()
-  needs('the package faketime', libfaketime)
-
-  site = await OwnSite.prepare('evening')
-  callUrl = `${site.url}/robots.txt`
-  clock = new Clock(site, libfaketime)
-  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
-
-  const called = (name: string) => aPerson(name, browser, site.url, clock)
+  const called = evening.aPerson
   olga = await called('Olga')
   nina = await called('Nina')
   ivan = await called('Ivan')
@@ -70,12 +53,7 @@ test.beforeEach(async ({ browser }) => {
   lisa = await called('Lisa')
   theo = await called('Theo')
   cole = await called('Cole')
-})
-
-test.afterEach(async ({ browser }) => {
-  await Promise.all(browser.contexts().map((context) => context.close()))
-  await site?.remove()
-  clock?.remove()
+  max = await called('Max')
 })
 
 test('an online evening of a new community has every number right, on phones and laptops', async () => {
@@ -87,10 +65,11 @@ test('an online evening of a new community has every number right, on phones and
   await test.step('the day before, everyone is reminded', readReminders)
   await test.step('before the start, they press Join on their laptops', arrive)
   await test.step('Ivan pastes his link to Cole', bringColleague)
+  await test.step('Max opens the board, and listens', openBoardAndListen)
   await test.step('each person has one ballot', finishVoting)
   await test.step('Theo comes late, and is led to the call', comeLate)
   await test.step('everyone reads the notes of the first topic', discuss)
-  await test.step('Lisa leaves, and the thumb vote doesn’t wait for her', voteWithThumbs)
+  await test.step('Lisa and Max leave, and the thumb vote doesn’t wait for them', voteWithThumbs)
   await test.step('Olga closes the board', closeBoard)
   await test.step('Olga publishes the notes', publishNotes)
   await test.step('each guest is thanked, and rates once', readThanks)
@@ -176,7 +155,14 @@ async function voteAhead() {
   await vote(rita, rita.phone, retries)
   await vote(rita, rita.phone, pagers)
 
+  await max.phone.goto(rita.phone.url())
+  await joinBoardAs(max.phone, max.name)
+  tally.here.add(max)
+  await tally.expectOnPage(max, max.phone, 'votesLeft')
+  await vote(max, max.phone, retries)
+
   for (const { phone } of tally.here) await tally.expectVotesOnPage(phone)
+  await leave(max, max.phone)
   await olga.laptop.goto('/')
   await tally.expectOnPage(olga, olga.laptop, 'going')
   await tally.expectVotesOnPage(olga.laptop)
@@ -220,6 +206,12 @@ async function bringColleague() {
   await expectOnOpenBoards('here', 'votesLeft')
 }
 
+async function openBoardAndListen() {
+  await max.phone.goBack()
+  tally.arrive(max)
+  await tally.expectOnPage(max, max.phone, 'here', 'votesLeft')
+}
+
 async function finishVoting() {
   await clock.skipTo(tonight('18:01'))
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
@@ -257,8 +249,8 @@ async function discuss() {
 }
 
 async function voteWithThumbs() {
-  await lisa.laptop.goto('about:blank')
-  tally.here.delete(lisa)
+  await leave(lisa, lisa.laptop)
+  await leave(max, max.phone)
   await clock.skipTo(tonight('18:21'))
   await expectOnOpenBoards('here')
 
@@ -293,10 +285,13 @@ async function closeBoard() {
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start closing round'))
   tally.isOver = true
 
-  // Lisa has pressed nothing but Join, and still has a place in the closing round.
+  // Lisa and Max have only listened, and still have a place in the closing round.
   await lisa.laptop.goBack()
   tally.here.add(lisa)
-  await expectOnOpenBoards('came')
+  await max.phone.goBack()
+  tally.here.add(max)
+  await expectOnOpenBoards('onBoard')
+  await expect(button(max.phone, 'Add takeaway')).toBeVisible()
   await lisa.laptop.getByLabel('What’s your takeaway?').fill(takeaway)
   await press(lisa.laptop, 'Add takeaway')
   for (const { device } of openBoards()) {
@@ -308,11 +303,13 @@ async function closeBoard() {
   await rate(nina, nina.laptop, 5)
   await rate(ivan, ivan.laptop, 2)
   await rate(cole, cole.laptop, 3)
+  await rate(max, max.phone, 4)
 }
 
 async function publishNotes() {
   const { laptop } = olga
   tally.expectInMail(olga, await olga.mail(/^Draft of the notes/))
+  await expectDraft(laptop, await eventIdOf(laptop)).toContain('Listening was worth it')
   await press(laptop, 'Edit notes')
   await expectToRead(laptop, `email the notes to the ${tally.seats.size} guests`)
   await expect(laptop.getByLabel('People who came')).toHaveAccessibleDescription(
@@ -364,6 +361,11 @@ async function confirmOnPhone({ phone, mail }: Person) {
   await pressInMail(phone, await mail(/Confirm your RSVP/), /confirm/i)
   await confirmSeat(phone)
   await expectSeatSaved(phone)
+}
+
+async function leave(person: Person, device: Page) {
+  await device.goto('about:blank')
+  tally.here.delete(person)
 }
 
 async function vote(person: Person, device: Page, topic: string) {

@@ -1,132 +1,144 @@
-import { type Browser, expect, type Page } from '@playwright/test'
-import { choosePhase, openMore } from '#tests/support/board-page'
+import { readFileSync } from 'node:fs'
+import { expect, type Page } from '@playwright/test'
+import { chooseInTimer, choosePhase } from '#tests/support/board-page'
 import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
-import { freshAddress, publishEvent, signInByHand } from '#tests/support/site'
+import { button, expectToRead, press, propose, untilSaved } from '#tests/support/evening/people'
+import { awaitConfirmMail, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
+import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
+import { OwnSite } from '#tests/support/own-site'
+import { signInByHand } from '#tests/support/site'
 
-const timebox = 8
+// The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
 
-/** A separate browser context, like another person's browser. */
-async function newPerson(browser: Browser): Promise<Page> {
-  return (await browser.newContext()).newPage()
-}
+const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')
 
-/** Shortens the timeboxes of new boards, so that a whole event fits into a test. */
-async function shortenTimeboxes(organizer: Page): Promise<void> {
-  await organizer.goto('/organize/settings')
-  await organizer.getByText('New boards').click()
-  await organizer.locator('[name=ladder]').fill(`0:${String(timebox).padStart(2, '0')}`)
-  await organizer.locator('[name=extensions]').fill('0:05')
-  await organizer.getByText('More options').click()
-  await organizer.getByLabel('No time limit on thumb votes').check()
-  await organizer.getByRole('button', { name: 'Save' }).first().click()
-  await expect(organizer.getByText('Saved').first()).toBeVisible()
-}
+const email = 'vera@example.org'
+const [clocks, queues] = ['Who owns the clock?', 'Queues between friends']
+const note = 'Bound every queue'
 
-async function saveSeat(visitor: Page, slug: string, topic: string): Promise<void> {
-  const email = freshAddress('vera')
-  await visitor.request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Vera', email, topic } })
-  await visitor.goto(await awaitConfirmLink(visitor.request, email))
-  await confirmSeat(visitor)
-  await expectSeatSaved(visitor)
-}
+let site: OwnSite
+/** Takes the tour. */
+let visitor: Page
+let organizer: Page
+/** Gives a name before the discussion, and presses nothing until the closing round. */
+let listener: Page
 
-test('a whole event, from the first visit to the published notes', async ({ browser }) => {
-  test.setTimeout(900_000)
-  const [organizer, visitor, watcher] = await Promise.all([newPerson(browser), newPerson(browser), newPerson(browser)])
-  await signInByHand(organizer, 'organizer')
-  await shortenTimeboxes(organizer)
-  const { id, slug } = await publishEvent(organizer, 'Node.js vs. Deno 2.0…')
+test.beforeEach(async ({ browser }) => {
+  site = await OwnSite.start('tour')
 
-  await saveSeat(visitor, slug, 'Who owns the clock?')
-  await visitor.getByRole('link', { name: 'Vote on topics' }).click()
-  await expect(visitor.getByRole('heading', { name: 'Who owns the clock?' })).toBeVisible()
-  await visitor.getByLabel('What should we talk about?').fill('Queues between friends')
-  await visitor.getByRole('button', { name: 'Propose', exact: true }).last().click()
-  await expect(visitor.getByRole('heading', { name: 'Queues between friends' })).toBeVisible()
-
-  await watcher.goto(`/events/${slug}/board`)
-  await joinBoardAs(watcher, 'Gus')
-  await expect(watcher.getByText('3 votes left')).toBeVisible()
-
-  await organizer.goto(`/events/${slug}/board`)
-  await expect(organizer.locator('.connection.on')).toBeVisible()
-  await organizer.getByRole('button', { name: 'Start voting' }).click()
-  await visitor.getByRole('button', { name: 'Vote for Queues between friends' }).click()
-  await expect(visitor.getByText('2 votes left', { exact: true })).toBeVisible()
-  await watcher.getByRole('button', { name: 'Vote for Queues between friends' }).click()
-  await watcher.getByRole('button', { name: 'Vote for Who owns the clock?' }).click()
-  await watcher.getByRole('button', { name: 'Take back your vote for Who owns the clock?' }).click()
-  await expect(watcher.getByText('2 votes left', { exact: true })).toBeVisible()
-
-  await organizer.getByRole('button', { name: 'Start the discussion' }).click()
-  const stage = watcher.locator('section.stage')
-  await expect(stage.getByRole('heading', { name: 'Queues between friends' })).toBeVisible()
-  await visitor.getByLabel('Add a note to Queues between friends').fill('Bound every queue.')
-  await visitor.reload()
-  await expect(visitor.getByLabel('Add a note to Queues between friends')).toHaveValue('Bound every queue.')
-  await visitor.getByLabel('Kind of note').selectOption('decision')
-  await visitor.getByRole('button', { name: 'Add', exact: true }).click()
-  await expect(watcher.locator('.stage-notes').getByText('Bound every queue.')).toBeVisible()
-
-  await expect(watcher.getByRole('heading', { name: 'Another 0:05?' })).toBeVisible({ timeout: 20_000 })
-  await watcher.getByRole('button', { name: 'Thumb up: more time' }).click()
-  await visitor.getByRole('button', { name: 'Thumb down: move on' }).click()
-  await expect(organizer.getByText(/2 of \d+ voted/)).toBeVisible()
-  await expect(organizer.getByRole('button', { name: 'Thumb up: more time: 1' })).toBeVisible()
-  await organizer.getByRole('button', { name: /^Add \d/ }).click()
-  await expect(await openMore(watcher, 'Queues between friends')).toContainText('0:05 extension')
-  await watcher.keyboard.press('Escape')
-
-  await organizer.getByRole('button', { name: 'Next topic' }).click()
-  await expect(stage.getByRole('heading', { name: 'Who owns the clock?' })).toBeVisible()
-  await organizer.getByRole('button', { name: 'add one minute' }).click()
-  await organizer.getByRole('button', { name: 'Pause' }).click()
-  await expect(stage.getByText('paused').first()).toBeVisible()
-  await organizer.getByRole('button', { name: 'Finish topic' }).click()
-  await expect(watcher.getByText('We’ve covered everything.')).toBeVisible()
-
-  await visitor.getByRole('button', { name: 'Propose', exact: true }).first().click()
-  await visitor.getByRole('dialog').getByLabel('What should we talk about?').fill('For another hour')
-  await visitor.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
-  await expect(organizer.getByRole('heading', { name: 'For another hour', level: 3 })).toBeVisible()
-
-  await choosePhase(organizer, 'Closing round…')
-  await organizer.getByRole('button', { name: 'Start closing round' }).click()
-  await expect(watcher.getByRole('heading', { name: 'What’s your takeaway?' })).toBeVisible()
-  await watcher.getByRole('radio', { name: '4 of 5' }).check()
-  await expect(organizer.getByText('1 rating so far')).toBeVisible()
-  await watcher.getByText('All topics and notes').click()
-  await organizer.getByRole('button', { name: 'Change', exact: true }).click()
-  await organizer.getByRole('button', { name: 'Drop For another hour' }).click()
-  await expect(watcher.getByText('dropped')).toBeVisible()
-  await organizer.getByRole('button', { name: 'Carry over For another hour' }).click()
-  await expect(watcher.getByText('dropped')).toBeHidden()
-
-  await expect(async () => {
-    await organizer.goto(`/organize/events/${id}/notes`)
-    await expect(organizer.locator('[name="markdown"]')).toHaveValue(/Bound every queue\\?\./, { timeout: 1_000 })
-  }).toPass({ timeout: 20_000 })
-  await expect(organizer.locator('.cm-editor')).toBeVisible()
-  const draft = await organizer.locator('[name="markdown"]').inputValue()
-  expect(draft.indexOf('Queues between friends')).toBeLessThan(draft.indexOf('Who owns the clock'))
-  await organizer.getByLabel('Notes', { exact: true }).fill(`${draft}\n\nWritten down by **the organizer**.\n`)
-  expect((await visitor.goto(`/notes/${slug}`))?.status()).toBe(404)
-  await organizer.getByRole('button', { name: 'Save and publish' }).click()
-  await expect(organizer.getByText('Published. Everyone can read them now.')).toBeVisible()
-
-  expect((await visitor.goto(`/notes/${slug}`))?.status()).toBe(200)
-  await expect(visitor.getByText('Bound every queue.')).toBeVisible()
-  await expect(visitor.getByText('the organizer', { exact: true })).toBeVisible()
-
-  const startsAt = new Date(Date.now() + 50 * 86_400_000)
-  const next = await aMeeting('The hour after that', { startsAt, endsAt: new Date(startsAt.getTime() + 3_600_000) })
-  await visitor.goto(`/events/${next.slug}/board`)
-  await expect(visitor.locator('.connection.on')).toBeVisible()
-  await visitor.getByRole('button', { name: 'Bring back For another hour' }).click()
-  await expect(visitor.getByRole('heading', { name: 'For another hour' })).toBeVisible()
-  const sheet = await openMore(visitor, 'For another hour')
-  await expect(sheet.getByRole('link', { name: /notes of Node\.js vs\. Deno 2\.0…/ })).toBeVisible()
-  for (const person of [organizer, visitor, watcher]) await person.context().close()
+  const aWindow = async () => (await browser.newContext({ baseURL: site.url })).newPage()
+  visitor = await aWindow()
+  organizer = await aWindow()
+  listener = await aWindow()
 })
+
+test.afterEach(async ({ browser }) => {
+  await Promise.all(browser.contexts().map((context) => context.close()))
+  await site?.remove()
+})
+
+test('the tour leads from an RSVP to published notes, also for a guest who only listens', async () => {
+  await test.step('1. save a seat', saveSeat)
+  await test.step('2. confirm it in the mailbox', confirm)
+  await test.step('3. propose and vote', vote)
+  await test.step('4. moderate in another browser', moderate)
+  await test.step('5. start the closing round', closeBoard)
+  await test.step('6. publish the notes', publishNotes)
+})
+
+/** A label that the tour must name, so that the manual and this test change together. */
+function fromTour(label: string): string {
+  expect(tour).toContain(`**${label}**`)
+  return label
+}
+
+async function saveSeat() {
+  await visitor.goto('/')
+  await press(visitor, 'Save a seat')
+
+  const form = visitor.locator('#rsvp')
+  await form.getByLabel('Your name').fill('Vera')
+  await form.getByLabel('Email', { exact: true }).fill(email)
+  await form.getByLabel('What should we talk about?').fill(clocks)
+  await press(form, fromTour('Save my seat'))
+  await expectToRead(visitor, 'Check your email')
+}
+
+async function confirm() {
+  await awaitConfirmMail(visitor.request, email)
+  await visitor.goto('/local/mail')
+  await visitor.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click()
+  await visitor.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
+  await press(visitor, fromTour('Confirm'))
+
+  await expectSeatSaved(visitor)
+  await awaitSeatMail(visitor.request, email)
+}
+
+async function vote() {
+  await visitor.getByRole('link', { name: fromTour('Vote on topics') }).click()
+  await expect(visitor.getByRole('heading', { name: clocks })).toBeVisible()
+  await untilSaved(visitor, () => propose(visitor, queues))
+
+  for (const topic of [clocks, queues]) await untilSaved(visitor, () => press(visitor, `Vote for ${topic}`))
+  await expectToRead(visitor, /^1 vote left$/)
+  await untilSaved(visitor, () => press(visitor, `Voted. Take back your vote for ${clocks}`))
+  await expectToRead(visitor, /^2 votes left$/)
+
+  await listener.goto(visitor.url())
+  await joinBoardAs(listener, 'Gus')
+  await expectToRead(listener, '3 votes left')
+}
+
+async function moderate() {
+  await signInByHand(organizer, 'organizer')
+  await organizer.goto(visitor.url())
+  await untilSaved(organizer, () => press(organizer, fromTour('Start voting')))
+  await press(organizer, fromTour('Start the discussion'))
+
+  await organizer.getByLabel(/^Add a note to/).fill(note)
+  await press(organizer, 'Add')
+  for (const guest of [visitor, listener]) await expectToRead(guest, note)
+
+  await chooseInTimer(organizer, fromTour('Start thumb vote'))
+  await untilSaved(visitor, () => press(visitor, 'Thumb up: more time'))
+  await expectToRead(organizer, /1 of \d+ voted/)
+}
+
+async function closeBoard() {
+  await choosePhase(organizer, fromTour('Closing round'))
+  await press(organizer, 'Start closing round')
+  const eventId = await eventIdOf(organizer)
+
+  for (const [guest, takeaway] of new Map([
+    [visitor, 'Voting was worth it'],
+    [listener, 'Listening was worth it'],
+  ])) {
+    await guest.getByRole('textbox', { name: 'What’s your takeaway?' }).fill(takeaway)
+    await press(guest, 'Add takeaway')
+    await guest.getByRole('radio', { name: '4 of 5' }).check()
+    await expectDraft(organizer, eventId).toContain(takeaway)
+  }
+  await expectToRead(organizer, '2 ratings so far')
+
+  await press(organizer, 'Change')
+  await press(organizer, `Drop ${queues}`)
+  await expectDraft(organizer, eventId).not.toContain(queues)
+  await press(organizer, `Carry over ${queues}`)
+  await expectDraft(organizer, eventId).toContain(queues)
+  await organizer.keyboard.press('Escape')
+}
+
+async function publishNotes() {
+  const notesPath = new URL(organizer.url()).pathname.replace(/^\/events(.*)\/board$/, '/notes$1')
+  await press(organizer, fromTour('Edit notes'))
+  await press(organizer, fromTour('Save and publish'))
+  await expectToRead(organizer, 'Published. Everyone can read them now.')
+
+  await visitor.goto('/')
+  await button(visitor.getByRole('banner'), fromTour('Notes')).click()
+  await expect(visitor).toHaveURL(/\/notes$/)
+  await visitor.locator(`main a[href="${notesPath}"]`).first().click()
+  await expect(visitor).toHaveURL(notesPath)
+  for (const text of [note, 'Listening was worth it']) await expectToRead(visitor, text)
+}

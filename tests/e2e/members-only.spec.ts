@@ -1,14 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 import sharp from 'sharp'
-import { findLibfaketime } from '#tests/commands/testing/clock'
 import { choosePhase } from '#tests/support/board-page'
-import { needs, test } from '#tests/support/browser'
-import { Clock } from '#tests/support/evening/clock'
-import { secondThursdayOf, year } from '#tests/support/evening/community'
+import type { Clock } from '#tests/support/evening/clock'
+import { secondThursdayOf } from '#tests/support/evening/community'
 import { pressInMail } from '#tests/support/evening/mailbox'
-import { aPerson, button, expectToRead, type Person, press, propose, untilSaved } from '#tests/support/evening/people'
+import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/support/evening/people'
+import { test } from '#tests/support/evening/setup'
 import { expectSeatSaved, guestWords } from '#tests/support/guest'
-import { OwnSite } from '#tests/support/own-site'
+import type { OwnSite } from '#tests/support/own-site'
 import { awaitMail, mailsTo, unfold } from '#tests/support/site'
 
 // An online evening behind the sign-in. Members follow emails and visible buttons. Its texts have one word that a stranger
@@ -35,28 +34,16 @@ let sam: Person
 const seen = new Set<string>()
 const failed: string[] = []
 
-test.use({ timezoneId: 'UTC', locale: 'en-US' })
-
-test.beforeEach(async ({ browser }) => {
-  const libfaketime = await findLibfaketime()
-  needs('the package faketime', libfaketime)
-
-  site = await OwnSite.prepare('members-only')
+test.beforeEach(async ({ evening }) => {
+  site = evening.site
+  clock = evening.clock
   callUrl = `${site.url}/robots.txt`
-  clock = new Clock(site, libfaketime)
-  await clock.startDay(new Date(`${year}-01-02T12:00Z`))
 
-  const called = (name: string) => aPerson(name, browser, site.url, clock)
+  const called = evening.aPerson
   olga = await called('Olga')
   ivan = await called('Ivan')
   sam = await called('Sam')
   dora = withAddress(await called('Dora'), 'dora@team.example.org')
-})
-
-test.afterEach(async ({ browser }) => {
-  await Promise.all(browser.contexts().map((context) => context.close()))
-  await site?.remove()
-  clock?.remove()
 })
 
 test('a members-only evening runs from the invitation to the notes, and a stranger reads nothing', async () => {

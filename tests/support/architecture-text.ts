@@ -63,10 +63,10 @@ export function otherImportStyles(source: Source): string[] {
   return [...relative.filter((one) => dirname(one) !== '.'), ...byAlias].map((one) => `${path}: ${one}`)
 }
 
-/** Browser tests must use our `test`, which waits for hydration, and other tests must say why they skip. */
+/** Browser tests must use our `test`, which waits for hydration, or the evenings' extension of it. Others must say why they skip. */
 export function testsWithoutHelpers({ path, text }: Source): string[] {
   if (!/^tests\/.+\/.*\.(?:spec|test)\.tsx?$/.test(path)) return []
-  if (path.endsWith('.spec.ts') && !/\btest\b.* from '#tests\/support\/browser'/.test(text))
+  if (path.endsWith('.spec.ts') && !/\btest\b.* from '#tests\/support\/(?:browser|evening\/setup)'/.test(text))
     return [`${path}: import test from #tests/support/browser`]
   return /\.(?:skipIf|runIf|skip)\(/.test(text) ? [`${path}: skip with needs()`] : []
 }

@@ -14,14 +14,20 @@ export function secondThursdayOf(month: string): string {
 /** `where` has the labels and values of the fields that the format asks for. */
 type Series = { title: string; format: string; where: Record<string, string> }
 
-/** Replaces the sample by a community that meets on each second Thursday from January on, from 18:00 to 19:00. */
-export async function startMonthlyCommunity(organizer: Guest, device: Page, series: Series): Promise<void> {
+/** Replaces the sample by a new community, and signs its organizer in. */
+export async function startCommunity(organizer: Guest, device: Page): Promise<void> {
   await device.goto('/')
   await press(device, 'Start your own community')
   await device.getByLabel('Community name').fill('Systems Club')
   await device.getByLabel('Your name').fill(organizer.name)
   await device.getByRole('main').getByLabel('Your email').fill(organizer.email)
   await press(device, 'Start my community')
+  await expectToRead(device, 'Create your first event')
+}
+
+/** The same, with an event on each second Thursday from January on, from 18:00 to 19:00. */
+export async function startMonthlyCommunity(organizer: Guest, device: Page, series: Series): Promise<void> {
+  await startCommunity(organizer, device)
 
   await press(device, 'Create your first event')
   await device.getByLabel('Title').fill(series.title)

@@ -27,6 +27,10 @@ export function aPhone(...setting: Setting): Promise<Page> {
   return aDevice({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true }, ...setting)
 }
 
+export function aLaptop(...setting: Setting): Promise<Page> {
+  return aDevice({ viewport: { width: 1366, height: 768 } }, ...setting)
+}
+
 export async function aGuest(name: string, ...setting: Setting): Promise<Guest> {
   const phone = await aPhone(...setting)
   const email = `${name.toLowerCase()}@example.org`
@@ -34,7 +38,7 @@ export async function aGuest(name: string, ...setting: Setting): Promise<Guest> 
 }
 
 export async function aPerson(name: string, ...setting: Setting): Promise<Person> {
-  const laptop = await aDevice({ viewport: { width: 1366, height: 768 } }, ...setting)
+  const laptop = await aLaptop(...setting)
   return { ...(await aGuest(name, ...setting)), laptop }
 }
 

@@ -1,6 +1,5 @@
 import { expect, type Page } from '@playwright/test'
 import type { SentMail } from '#tests/support/site'
-import type { Guest } from './people.ts'
 
 /** A new community's default. */
 const votesEach = 3
@@ -11,7 +10,8 @@ const wordings = {
   seats: /(\d+) RSVPs|had a seat\s+(\d+)/gi,
   going: /(\d+) (?:people |person )?going/g,
   here: /(\d+) here|People on this board:\s+(\d+)/g,
-  came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$|minutes? · (\d+) people/gm,
+  came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$|(\d+) in all/gm,
+  onBoard: /minutes? · (\d+) people/g,
   // What a screen reader was told after a vote stays in the page, also once the other device has voted.
   votesLeft: /(?<!Voted\. )(\d+|No) votes? left/g,
   doneVoting: /(\d+ of \d+) done/g,
@@ -22,7 +22,7 @@ const wordings = {
 export type Kind = keyof typeof wordings
 
 /** What people did, as the test itself has counted it. Nothing in here comes from the site. */
-export class Tally<Someone extends Guest> {
+export class Tally<Someone extends { name: string }> {
   readonly subscribers = new Set<Someone>()
   readonly regulars = new Set<Someone>()
   readonly seats = new Set<Someone>()
@@ -31,6 +31,8 @@ export class Tally<Someone extends Guest> {
   readonly here = new Set<Someone>()
   /** Those at the table whose phone is locked or offline. */
   readonly withoutConnection = new Set<Someone>()
+  /** Those who came through the door, and never opened the board. */
+  readonly withoutBoard = new Set<Someone>()
   readonly onPaper = new Set<Someone>()
   readonly voters = new Map<string, Set<Someone>>()
   readonly thumbs = new Map<Someone, string>()
@@ -95,7 +97,8 @@ export class Tally<Someone extends Guest> {
       // Afterward, pages show the next event.
       going: this.isOver ? this.regulars.size : this.seats.size,
       here: this.here.size,
-      came: this.came.size + this.onPaper.size,
+      came: this.came.size + this.onPaper.size + this.withoutBoard.size,
+      onBoard: this.came.size + this.onPaper.size,
       votesLeft: this.#votesLeftOf(reader) || 'No',
       doneVoting: `${done.length} of ${room.size}`,
       thumbs: `${this.thumbs.size} of ${room.size}`,

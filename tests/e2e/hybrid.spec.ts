@@ -1,0 +1,220 @@
+import { type APIRequestContext, expect, type Page } from '@playwright/test'
+import { newId } from '#lib/ids'
+import { chooseInTimer, choosePhase } from '#tests/support/board-page'
+import { type ApiGuest, anApiGuest, type EventAddress, post, rsvp } from '#tests/support/evening/api-guest'
+import { secondThursdayOf, startCommunity } from '#tests/support/evening/community'
+import { expectInSight, expectToSee, keepScreen, tap, typeInto } from '#tests/support/evening/in-sight'
+import { pressInMail } from '#tests/support/evening/mailbox'
+import { button, enterCall, expectToRead, type Guest, press, untilSaved } from '#tests/support/evening/people'
+import { type Evening, test, tonight } from '#tests/support/evening/setup'
+import { Tally } from '#tests/support/evening/tally'
+import { guestWords } from '#tests/support/guest'
+import { expectDraft } from '#tests/support/notes-draft'
+import { signInByMail } from '#tests/support/site'
+
+// A room with three chairs, a call, a door and a wall. Only people whose screens matter have a browser.
+
+const topic = 'Failover drills at <3 a.m.'
+const note = 'Drill on a Tuesday morning'
+const takeaway = 'Listening was worth it'
+
+const tally = new Tally<{ name: string }>()
+let evening: Evening
+let event: EventAddress
+let topicId: string
+/** The organizer, who stays at home. */
+let olga: APIRequestContext
+/** Moderates without a seat, and runs the door. */
+let mia: Guest
+/** Has a chair, slips past the door, and only listens. */
+let lena: Guest
+/** Waits for a chair, and joins the call. */
+let wanda: Guest
+/** Has a chair, and uses the board. */
+let ana: ApiGuest
+/** Has a chair, and no phone. */
+let sam: ApiGuest
+/** They leave the call before the vote. */
+let callers: ApiGuest[]
+/** A borrowed computer, on which no one is signed in. */
+let wall: Page
+
+const callUrl = () => `${evening.site.url}/robots.txt`
+const boardPath = () => `/events/${event.slug}/board`
+const organizerApi = (path: string) => `/api/organize/events/${event.id}/${path}`
+
+test.use({ startsAt: tonight('17:46') })
+
+test('a hybrid evening counts everyone, and waits only for those who are still there', async ({ evening: started }) => {
+  evening = started
+  await test.step('Olga publishes the event, and asks Mia to moderate', publishEvent)
+  await test.step('the room fills up, and two guests choose the call', saveSeats)
+  await test.step('Wanda joins online, and still waits for a chair', joinOnlineInstead)
+  await test.step('people open the board, and only Mia sees who is on the call', openBoards)
+  await test.step('two callers leave, and Lena locks her phone', leaveCall)
+  await test.step('no arrival at the door lowers the total', runDoor)
+  await test.step('voting waits for the locked phone, but not for those who left', vote)
+  await test.step('the room notices a caller’s hand', raiseHand)
+  await test.step('the thumb vote counts the same people', voteWithThumbs)
+  await test.step('Lena is asked for her takeaway', closeBoard)
+  await test.step('the notes say that eight came', publishNotes)
+})
+
+async function publishEvent() {
+  const organizer = await evening.aGuest('Olga')
+  await startCommunity(organizer, organizer.phone)
+  await organizer.phone.goto('about:blank')
+  olga = organizer.phone.request
+
+  event = await post(olga, '/api/organize/events', {
+    ...{ title: 'Talk night', date: secondThursdayOf('02'), startTime: '18:00', endTime: '19:00', timeZone: 'UTC' },
+    ...{ mode: 'hybrid', place: 'Room 1', joinUrl: callUrl(), separateSeats: 'yes', capacity: 3 },
+  })
+  await post(olga, organizerApi('status'), { action: 'publish' })
+
+  mia = await evening.aGuest('Mia')
+  await signInByMail(mia.phone.request, mia.email, mia.name)
+  await post(olga, organizerApi('roles'), { action: 'assign', role: 'moderator', email: mia.email })
+}
+
+async function saveSeats() {
+  ana = await anApiGuest('Ana', 'in-person', evening.site.url, event)
+  sam = await anApiGuest('Sam', 'in-person', evening.site.url, event)
+  lena = await evening.aGuest('Lena')
+  wanda = await evening.aGuest('Wanda')
+  for (const { phone, name, email } of [lena, wanda])
+    await rsvp(phone.request, event, { name, email, mode: 'in-person' })
+
+  await anApiGuest('Will', 'in-person', evening.site.url, event)
+  callers = await Promise.all(['Ben', 'Noor'].map((name) => anApiGuest(name, 'online', evening.site.url, event)))
+  for (const guest of [ana, sam, lena, ...callers]) tally.seats.add(guest)
+}
+
+async function joinOnlineInstead() {
+  const { phone } = wanda
+  await pressInMail(phone, await wanda.mail(/waitlist/i), /online/i)
+  await keepScreen(phone, 'hybrid 01 guest waits for a chair')
+  await tap(phone, 'Join online instead')
+  await expectInSight(button(phone, guestWords.join))
+  await expectToRead(phone, /#1/)
+  await keepScreen(phone, 'hybrid 02 guest has a seat online')
+  tally.seats.add(wanda)
+
+  await enterCall(phone, guestWords.join, callUrl())
+  tally.arrive(wanda)
+}
+
+async function openBoards() {
+  for (const caller of callers) await caller.enterCall()
+  for (const guest of [ana, ...callers]) await guest.openBoard()
+  for (const { phone } of [mia, lena]) await phone.goto(boardPath())
+  for (const person of [ana, ...callers, mia, lena]) tally.arrive(person)
+  topicId = await ana.send({ type: 'propose', title: topic })
+
+  wall = await evening.aLaptop()
+  await wall.goto(`${boardPath()}/screen`)
+  await expectTotal()
+  await tally.expectOnPage(mia, mia.phone, 'here')
+
+  await press(mia.phone, /6 here/)
+  const marked = mia.phone.getByRole('dialog').getByRole('listitem').filter({ hasText: 'On the call' })
+  await expect(marked).toHaveText([/Wanda/, /Ben/, /Noor/])
+  await keepScreen(mia.phone, 'hybrid 03 moderator sees the callers')
+
+  await Promise.all([lena.phone.waitForResponse(`/api/boards/${event.id}`), press(lena.phone, /6 here/)])
+  await expect(lena.phone.getByRole('dialog')).toContainText('Wanda')
+  await expect(lena.phone.getByText('On the call')).toHaveCount(0)
+}
+
+async function leaveCall() {
+  for (const caller of callers) caller.closeBoard()
+  await lena.phone.goto('about:blank')
+
+  for (const person of [...callers, lena]) tally.here.delete(person)
+  tally.withoutConnection.add(lena)
+}
+
+async function runDoor() {
+  const { phone } = mia
+  await phone.goto(`/organize/events/${event.id}/check-in`)
+  await expectToSee(phone, '2 of 3 in the room')
+  const rows = phone.getByRole('main').getByRole('listitem').locator('bdi')
+  await expect(rows).toHaveText(['Ana', 'Lena', 'Sam', 'Will', 'Ben', 'Noor', 'Wanda'])
+  await keepScreen(phone, 'hybrid 04 moderator at the door')
+
+  await press(phone, 'Check in Sam')
+  tally.withoutBoard.add(sam)
+  await expectTotal()
+
+  const walkIn = { name: 'Wim' }
+  await post(phone.request, organizerApi('walk-ins'), { id: newId(), ...walkIn })
+  tally.withoutBoard.add(walkIn)
+  await expectTotal()
+}
+
+async function vote() {
+  await evening.clock.skipTo(tonight('18:20'))
+  await mia.phone.goto(boardPath())
+  await untilSaved(mia.phone, () => tap(mia.phone, 'Start voting'))
+
+  await ana.send({ type: 'vote', topicId })
+  await tally.expectOnPage(mia, mia.phone, 'here', 'doneVoting')
+}
+
+async function raiseHand() {
+  await untilSaved(mia.phone, () => tap(mia.phone, 'Start the discussion'))
+  await untilSaved(wanda.phone, () => tap(wanda.phone, 'Raise hand'))
+  await ana.send({ type: 'add-line', topicId, kind: 'note', text: note })
+  await expectToRead(wanda.phone, note)
+
+  await expectInSight(mia.phone.getByRole('region', { name: 'Speaking' }).getByText('On the call'))
+  await keepScreen(mia.phone, 'hybrid 05 moderator sees a caller’s hand')
+  await expectToSee(wall, /1 hand/)
+  await expect(wall.locator('body')).not.toContainText(/sign in|Wanda|Tuesday morning/i, { useInnerText: true })
+  await keepScreen(wall, 'hybrid 06 wall shows a hand')
+}
+
+async function voteWithThumbs() {
+  await evening.clock.stopAt(tonight('18:24'))
+  await untilSaved(mia.phone, () => chooseInTimer(mia.phone, 'Start thumb vote'))
+  for (const guest of [mia, wanda]) {
+    await untilSaved(guest.phone, () => tap(guest.phone, 'Thumb up: more time'))
+    tally.thumbs.set(guest, 'up')
+  }
+
+  await tally.expectOnPage(mia, mia.phone, 'thumbs')
+  await expectToSee(wall, /1 hand/)
+  await keepScreen(wall, 'hybrid 07 wall during the thumbs')
+}
+
+async function closeBoard() {
+  await choosePhase(mia.phone, 'Closing round…')
+  await untilSaved(mia.phone, () => press(mia.phone, 'Start closing round'))
+  await evening.clock.skipTo(tonight('18:25'))
+  tally.isOver = true
+
+  await lena.phone.goto(boardPath())
+  await typeInto(lena.phone.getByRole('textbox', { name: 'What’s your takeaway?' }), takeaway)
+  await untilSaved(lena.phone, () => tap(lena.phone, 'Add takeaway'))
+  await expectToRead(mia.phone, takeaway)
+  await keepScreen(mia.phone, 'hybrid 08 moderator in the closing round')
+
+  await expectToSee(wall, /Thank you for coming/)
+  await expect(wall.locator('body')).not.toContainText(/sign in|Listening/i, { useInnerText: true })
+  await keepScreen(wall, 'hybrid 09 wall without takeaways')
+}
+
+async function publishNotes() {
+  await expectDraft(mia.phone, event.id).toContain(takeaway)
+  const { notes } = await (await olga.get(organizerApi('notes'))).json()
+  await post(olga, organizerApi('notes'), { action: 'publish', revision: notes.revision, markdown: notes.markdown })
+
+  await lena.phone.goto(`/notes/${event.slug}`)
+  await tally.expectOnPage(lena, lena.phone, 'came')
+  await lena.mail(/^Thanks for coming/)
+}
+
+async function expectTotal() {
+  const total = async () => (await (await olga.get(organizerApi('check-in'))).json()).total
+  await expect.poll(total).toBe(tally.came.size + tally.withoutBoard.size)
+}
