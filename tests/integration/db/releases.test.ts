@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { getBoard } from '#lib/board/queries'
 import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
@@ -24,6 +24,8 @@ import { notesRequestMails } from '#lib/notes/emails/email-requests'
 import { getNotes } from '#lib/notes/queries'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
+import { getLibrary } from '#lib/resources/queries-library'
+import { getIsDeletedTag, getTag } from '#lib/resources/tags/tags'
 import { seedEmptySite } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
 import { workers } from '#lib/wire'
@@ -63,16 +65,21 @@ function rowCounts(release: string): [table: string, rows: number][] {
   })
 }
 
-const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0']
-
-it.each(releases)('opens a backup of %s with all rows, as a public site', async (release) => {
-  const { url } = await open(release)
+async function expectRowsOf(release: string, url: string): Promise<void> {
   // A restore ends sessions, and forgets the other machine's backups and problems.
   const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
   const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && !emptied.includes(table))
   expect(tables.length).toBeGreaterThan(15)
   for (const [table, rows] of tables)
     expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
+}
+
+const publicReleases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0']
+
+it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
+  const { url } = await open(release)
+
+  await expectRowsOf(release, url)
   expect(await db().site.findMany()).toMatchObject([{ access: 'public', memberDomains: [] }])
 })
 
@@ -419,5 +426,49 @@ it.each([
     chathamHouse: true,
     admission: 'code',
     events: [false, false, true].map((chathamHouse) => ({ chathamHouse })),
+  })
+})
+
+it('opens a backup of 0.7.0 with all rows', async () => {
+  const { url } = await open('0.7.0')
+
+  await expectRowsOf('0.7.0', url)
+})
+
+describe.each([
+  ['backup', () => open('0.7.0')],
+  ['export', () => importExport('0.7.0')],
+])('the %s of 0.7.0', (_, load) => {
+  it('stays for members only, and keeps its former tags, “Start here” and paper voters', async () => {
+    const { organizer } = await load()
+    await expectRecordsOf('0.7.0', 26, organizer)
+
+    expect(await db().site.findMany()).toMatchObject([{ access: 'members', memberDomains: ['staff.example.org'] }])
+
+    for (const former of ['percolators', 'moka-pots']) expect((await getTag(organizer, former))?.name).toBe('Brewers')
+    expect(await getIsDeletedTag(organizer, 'decaf')).toBe(true)
+    expect((await getLibrary(organizer, { start: true })).items).toHaveLength(3)
+
+    const { id, slug } = await eventCalled('Pen and paper')
+    expect((await getEvent(organizer, slug))?.came).toBe(5)
+    expect(valued(await getBoard(claimOf(organizer), id)).topics).toMatchObject([{ votes: 4 }])
+  })
+
+  it('continues a series with its privacy, and sends the notes to someone who said no', async () => {
+    const { organizer } = await load()
+
+    const { id: seriesId, revision } = await db().series.findFirstOrThrow({ where: { title: 'Staff table' } })
+    const edit = seriesBody.parse({ ...valued(await getEditableSeries(organizer, seriesId)), ahead: 4 })
+    valued(await editSeries(organizer, seriesId, revision, edit))
+    expect(await db().event.findMany({ where: { seriesId }, orderBy: { date: 'asc' } })).toMatchObject(
+      [true, false, true, true].map((notesHidden) => ({ chathamHouse: true, notesHidden })),
+    )
+
+    const notes = await db().notes.findFirstOrThrow({ where: { event: { title: 'Pen and paper' } } })
+    valued(await publishNotes(organizer, notes.eventId, { markdown: '## Counting', revision: notes.revision }))
+    await emailNotesToGuests(notes.eventId)
+    expect(await db().outgoingMail.findMany({ where: { kind: 'notes-sent' } })).toMatchObject([
+      { recipient: 'rita@example.org' },
+    ])
   })
 })
