@@ -9,6 +9,7 @@ import { aBoard, anEarlierBoard, aPerson, boardNow, type Earlier, type Role } fr
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { comeToRest } from '#tests/faults/rest'
 import type { Site } from '#tests/faults/site'
+import { countEndedTogether, leaveTimersDue } from '#tests/faults/timers-together'
 import { checkBoard, checkCarried, checkClients } from './check-results.ts'
 
 /** For each role, the number of clients on three boards. The last is split into tables. A run under a minute has half of them. */
@@ -42,12 +43,15 @@ export async function runChaos(
       for (const client of all) client.close()
     },
   )
+
+  const host = new Host(clients.filter(({ boardId }) => boardId === split))
+  const timeboxIds = await leaveTimersDue(host.moderator)
   await Promise.all(clients.map((client) => client.comeIn()))
+  const endedTogether = await countEndedTogether(timeboxIds)
 
   const end = Date.now() + seconds * 1_000
   const damage = noDamage()
-  const host = new Host(clients.filter(({ boardId }) => boardId === split))
-  const covered = () => ({ ...damage, ...host.played() })
+  const covered = () => ({ ...damage, ...host.played(), 'timers that ended together': endedTogether })
   const isWhole = () => seconds < WHOLE_SECONDS || everythingWentWrong(covered()).length === 0
   const isOver = () => Date.now() > end && (isWhole() || Date.now() > end + PATIENCE_MS)
   const faults = faultsOf(seed, seconds)

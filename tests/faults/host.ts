@@ -11,10 +11,12 @@ import { aBoard } from '#tests/faults/people'
 const LOOK_MS = 500
 /** At one in this many looks, the host ends all timers at once. */
 const LOOKS_A_BELL = 5
+/** At the first bell and then at one in three, each table gets a new topic first, so that all have a timer to end. */
+const LOOKS_A_FRESH_START = 3 * LOOKS_A_BELL
 const LOOKS_A_MOVE = 7
 const INSIST_MS = 3_000
 
-type Order = { type: string; [field: string]: unknown }
+export type Order = { type: string; [field: string]: unknown }
 
 /** Creates a board whose timers are so short that they run out during a test. */
 export async function aQuickBoard(): Promise<Id> {
@@ -26,27 +28,27 @@ export async function aQuickBoard(): Promise<Id> {
 /** Keeps a room split and discussing, whatever the random commands do to it, and counts what happened at its tables. */
 export class Host {
   readonly #clients: readonly Client[]
-  /** The thumb votes that opened in the same second as one at another table. */
-  readonly #together = new Set<Id>()
-  /** For each time that the host ended all timers at once, their timeboxes. */
-  readonly #endedAtOnce: Id[][] = []
+  readonly moderator: Client
 
   /** @param clients - those of one board */
   constructor(clients: readonly Client[]) {
+    const moderator = clients.find(({ person }) => person.role === 'moderator')
+    if (!moderator) throw new Error('The board has no moderator.')
+
     this.#clients = clients
+    this.moderator = moderator
   }
 
   /** Lets the moderator and the guests do what is next, all at the same time and at both processes. */
   async run(isOver: () => boolean): Promise<void> {
-    const moderator = this.#clients.find(({ person }) => person.role === 'moderator')
-    if (!moderator) throw new Error('The board has no moderator.')
+    const { moderator } = this
     const guests = this.#clients.filter(({ person }) => person.role === 'guest')
     for (let look = 1; !isOver(); look++) {
       const { view } = moderator.follower.store.server()
       const isBell = look % LOOKS_A_BELL === 0
+      const isFreshStart = look % LOOKS_A_FRESH_START === LOOKS_A_BELL
 
-      if (isBell && this.#together.size === 0 && repairsOf(view).length === 0)
-        await this.#endTimersTogether(moderator, view)
+      if (isFreshStart && repairsOf(view).length === 0) await this.#endTimersTogether(moderator, view)
       else {
         const orders = [
           ...ordersFor(view, isBell).map((order) => ({ by: moderator, order })),
@@ -56,7 +58,6 @@ export class Host {
       }
 
       await wait(LOOK_MS)
-      await this.#noteRounds(moderator.boardId)
     }
   }
 
@@ -73,7 +74,6 @@ export class Host {
 
     const ends = starts.map(({ order }) => ({ by, order: { type: 'end-timebox', timeboxId: order.id } }))
     await sendAtOnce(ends, 0)
-    this.#endedAtOnce.push(starts.map(({ order }) => order.id))
   }
 
   /** How often each thing happened that a run must include. */
@@ -88,23 +88,6 @@ export class Host {
       'people who moved': this.#clients.filter((client) => seats(client).size > 1).length,
       'topics that guests started': count('start-topic', guests) + count('next-topic', guests),
       'thumbs at tables': count('thumb'),
-      'timers that ended together': this.#together.size,
-    }
-  }
-
-  /** Asks the database, because a client may be cut off for as long as a thumb vote lasts. It has its timebox's id. */
-  async #noteRounds(boardId: Id): Promise<void> {
-    // The database may be down. The next look finds the same rows.
-    const stored = await db()
-      .round.findMany({ where: { boardId } })
-      .catch(() => [])
-
-    for (const ids of this.#endedAtOnce) {
-      const rounds = stored.filter(({ id }) => ids.includes(id))
-      for (const { id, openedAt } of rounds) {
-        const near = rounds.filter((other) => Math.abs(other.openedAt.getTime() - openedAt.getTime()) < 1_000)
-        if (near.length > 1) this.#together.add(id)
-      }
     }
   }
 }
