@@ -14,6 +14,8 @@ test('a projector screen does not leak memory', async ({ page }) => {
 
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable')
+  await page.evaluate(growNumberCaches)
+
   // After whole rounds the page shows the same again, so that it should weigh the same.
   await feed(patches, 4 * views.length)
   const before = await weigh(session)
@@ -46,6 +48,14 @@ test('a projector screen does not leak memory', async ({ page }) => {
     )
   }
 })
+
+/**
+ * Runs in the page. V8 caches the text of numbers in two tables, for integers and for fractions. Each grows once, by up
+ * to 63 KB, at a moment that differs between runs. During the measurement, that would count as 48 bytes a frame.
+ */
+function growNumberCaches(): void {
+  for (let number = 0; number < 20_000; number += 0.5) String(number)
+}
 
 /** The page's memory: the least of several times, because one garbage collection may leave something. */
 async function weigh(session: CDPSession): Promise<{ heap: number; nodes: number; listeners: number }> {
