@@ -58,15 +58,18 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     launchOptions: { executablePath: process.env.QUORUM_E2E_CHROMIUM, args: [...chromiumArgs, scripts] },
   },
+  // 'alone' and 'last' are teardowns, because those also run after a failure. A teardown waits for its project and all that
+  // depends on it. It can't have a teardown of its own (Playwright would run neither), so 'last' belongs to an empty project.
   projects: [
-    { name: 'together', testMatch: filesOf(names.filter((name) => !alone.includes(name))) },
+    { name: 'start', testMatch: [], teardown: 'last' },
     {
-      name: 'alone',
-      testMatch: filesOf(names.filter((name) => alone.includes(name))),
-      dependencies: ['together'],
-      workers: 1,
+      name: 'together',
+      testMatch: filesOf(names.filter((name) => !alone.includes(name))),
+      dependencies: ['start'],
+      teardown: 'alone',
     },
-    { name: 'last', testMatch: filesOf([last]), dependencies: ['alone'], workers: 1 },
+    { name: 'alone', testMatch: filesOf(names.filter((name) => alone.includes(name))), workers: 1 },
+    { name: 'last', testMatch: filesOf([last]), workers: 1 },
   ],
   // The production build, with an empty data folder of its own.
   webServer: {

@@ -56,11 +56,12 @@ const longUnit = [
   'components/link-preview-image',
   'import/fidelity',
   'markdown/{fuzz,limits}',
+  'support/browser-order',
 ].map((name) => `tests/unit/${name}.test.ts`)
 const longIntegration = [
   'board/carry',
   'cli/*',
-  'db/{backup,embedded,embedded-accounts,released-links,released-seat-links,releases,time-zone}',
+  'db/{backup,embedded,embedded-accounts,released-*,releases,time-zone}',
   'events/{api,guest-states,messages,organize,removal,season,series}',
   'export/{community,round-trip}',
   'health/checks',

@@ -80,10 +80,14 @@ export async function playwright(
   { files = [], env = {} }: SuiteOptions & { files?: string[] } = {},
 ): Promise<Count> {
   const file = freshFile('e2e')
-  // The dependencies between projects matter only for a full run.
-  const args = files.length > 0 ? ['test', ...files, '--no-deps'] : ['test']
+  const args = playwrightArgs(files)
   const { code } = await runTool('playwright', args, { show: true, env: { ...env, QUORUM_E2E_CHROMIUM: chromium } })
   return countOrFail(code, () => countPlaywright(readFileSync(file, 'utf8')))
+}
+
+/** Without `--no-deps`, Playwright would also run all the projects that follow those of the files. */
+export function playwrightArgs(files: string[]): string[] {
+  return files.length > 0 ? ['test', ...files, '--no-deps'] : ['test']
 }
 
 /** Deletes the data of test sites. */
