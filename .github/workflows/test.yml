@@ -23,14 +23,31 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm test
-      - run: npm run test:slow
-        if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
           name: results
           path: tests/.results
           # The folder itself begins with a dot.
+          include-hidden-files: true
+          retention-days: 7
+  slow:
+    runs-on: ubuntu-latest
+    timeout-minutes: 75
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm run test:slow
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: failure()
+        with:
+          name: results-slow
+          path: tests/.results
           include-hidden-files: true
           retention-days: 7
   # What many laptops have. Node 20 makes the command install its own Node 24; Node 26 is used as it is.

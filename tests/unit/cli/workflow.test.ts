@@ -5,6 +5,7 @@ import { parse } from 'yaml'
 const folder = '.github/workflows'
 const workflows = readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
 const lines = workflows.flatMap((text) => text.split('\n'))
+const read = (name: string) => parse(readFileSync(`${folder}/${name}.yml`, 'utf8'))
 
 it('runs the same commands as contributors', () => {
   // The container's workflow runs those of operators.
@@ -19,8 +20,16 @@ it('runs the same commands as contributors', () => {
   ])
 })
 
+it('gives each tier a job that waits for no other', () => {
+  const jobs = Object.values<{ needs?: unknown; steps: { run?: string }[] }>(read('test').jobs)
+
+  for (const { needs, steps } of jobs) {
+    expect(steps.filter(({ run }) => run)).toHaveLength(1)
+    expect(needs).toBeUndefined()
+  }
+})
+
 it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
-  const read = (name: string) => parse(readFileSync(`${folder}/${name}.yml`, 'utf8'))
   const { strategy, steps } = read('test').jobs.laptops
 
   expect(strategy.matrix.include).toMatchObject([{ os: 'macos-latest' }, { node: 26 }])
