@@ -16,13 +16,14 @@ type CheckInListProps = {
   eventId: string
   list: CheckInListView
   past: boolean
+  hybrid: boolean
   /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
 }
 
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
-export function CheckInList({ eventId, list, past, opens, isOrganizer }: CheckInListProps): ReactNode {
+export function CheckInList({ eventId, list, past, hybrid, opens, isOrganizer }: CheckInListProps): ReactNode {
   const { shown, total, unsaved, signedOut, refused, setCheckedIn, add } = useCheckIns(eventId, list)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
@@ -30,8 +31,8 @@ export function CheckInList({ eventId, list, past, opens, isOrganizer }: CheckIn
   return (
     <div className="grid max-w-[46rem] grid-cols-1 gap-4">
       <div role="status">
-        <p className="truncate text-title">{checkInSummary(shown)}</p>
-        <p className="h-5 truncate text-fine/5 text-muted">{checkInDetails(shown, total, past)}</p>
+        <p className="truncate text-title">{checkInSummary(shown, { hybrid })}</p>
+        <p className="h-5 truncate text-fine/5 text-muted">{checkInDetails(shown, total, past, { hybrid })}</p>
       </div>
       <SavingProblems eventId={eventId} unsaved={unsaved} signedOut={signedOut} refused={refused} />
       <TextInput

@@ -1,4 +1,5 @@
 import type { RsvpState } from '#lib/events/rules-guest-state'
+import type { SeatMode } from '#lib/events/schema'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
@@ -13,9 +14,18 @@ export function countExpectedGuests(parties: readonly Party[]): GuestCounts {
   return { going: count('going'), waiting: count('waitlisted') + count('offered'), toApprove: count('to-approve') }
 }
 
-/** How many people have a seat, including plus-ones. */
+/** How many people have a seat through an RSVP, including plus-ones. */
 export function countSeatedPeople(parties: readonly Party[]): number {
   return parties.filter(({ state }) => state === 'going').reduce((sum, { people }) => sum + people, 0)
+}
+
+type SeatedGuests = { parties: readonly (Party & { mode: SeatMode | null })[]; walkIns: number }
+
+/** How many seats are taken, in all or of one kind, as the event's page counts them. Walk-ins sit in the room. */
+export function countSeatsTaken({ parties, walkIns }: SeatedGuests, mode?: SeatMode): number {
+  const ofMode = mode ? parties.filter((party) => party.mode === mode) : parties
+
+  return countSeatedPeople(ofMode) + (mode === 'online' ? 0 : walkIns)
 }
 
 /**

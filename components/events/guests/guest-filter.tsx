@@ -31,6 +31,8 @@ type Props = {
   /** The whole text of the search field. */
   typed: string
   found: GuestsPage
+  /** With plus-ones and walk-ins, as on the event's other pages. */
+  seatsTaken: number
   /** Null if the viewer may not see who was invited, or the event is over. */
   inviteeCounts: InviteeCounts | null
   /** If set, it replaces `listQuery.show`. */
@@ -46,6 +48,7 @@ export function GuestFilter({
   listQuery,
   typed,
   found: { similar, counts },
+  seatsTaken,
   inviteeCounts,
   inviteeFilter,
   past,
@@ -65,7 +68,7 @@ export function GuestFilter({
 
   const ofRsvps = guestListFilters
     .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
-    .map((each) => link(each, filterLabels(past)[each], counts[each]))
+    .map((each) => link(each, filterLabels(past)[each], each === 'going' ? seatsTaken : counts[each]))
 
   // “Can’t make it” includes the canceled RSVPs. If it has no one else, it would repeat their filter.
   const listedAlready = { declined: counts.cancelled, unanswered: 0 }
@@ -85,6 +88,13 @@ export function GuestFilter({
         all={href({ q: '' })}
       />
       <FilterLinks label={t('Show')} links={[...ofRsvps, ...ofInvitees]} />
+      {seatsTaken > counts.going ? (
+        <p className="-mt-3 mb-6 text-fine text-muted">
+          {t('Plus-ones and walk-ins take {count} of the seats, and have no row here.', {
+            count: seatsTaken - counts.going,
+          })}
+        </p>
+      ) : null}
     </>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
+import { countExpectedGuests, countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -39,12 +39,12 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
             key={mode}
             name={withLabel(modeNames()[mode], '')}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
-            going={countSeatedPeople(parties.filter((party) => party.mode === mode))}
+            going={countSeatsTaken(event, mode)}
             past={past}
           />
         ))
       ) : (
-        <SeatsTaken capacity={event.capacity} going={countSeatedPeople(parties)} past={past} />
+        <SeatsTaken capacity={event.capacity} going={countSeatsTaken(event)} past={past} />
       )}
       {toApprove > 0 ? <Badge tone="now">{t('{count} to approve', { count: toApprove })}</Badge> : null}
     </span>

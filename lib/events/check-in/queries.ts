@@ -10,7 +10,7 @@ import { findEvent } from '#lib/events/store'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { listCheckInGuests } from './store.ts'
-import type { CheckInListView } from './view.ts'
+import { type CheckInListView, withCallersLast } from './view.ts'
 
 /**
  * Checks that the actor may check guests in. Organizers always may. Once the event is published, so may its moderators,
@@ -33,7 +33,10 @@ export async function getCheckInList(actor: Actor, eventId: string): Promise<Res
   const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
 
-  return ok({ guests: await listCheckInGuests(eventId, actor), total: await countAttendanceSoFar(db(), eventId) })
+  const listed = await listCheckInGuests(eventId, actor)
+  const guests = event.value.mode === 'hybrid' ? withCallersLast(listed) : listed
+
+  return ok({ guests, total: await countAttendanceSoFar(db(), eventId) })
 }
 
 /** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */

@@ -101,25 +101,41 @@ export function removeSavedCheckIn(
 const countPeopleHere = (rows: readonly CheckInRow[]) =>
   rows.filter(({ came }) => came).reduce((sum, { checkedIn, plusOnes }) => sum + 1 + (checkedIn ? plusOnes : 0), 0)
 
-/** A summary such as "12 of 40 here". It counts plus-ones, and walk-ins without a seat. */
-export function checkInSummary(rows: readonly CheckInRow[]): string {
+/** Whether the door needn't expect this guest. A check-in tells more than the kind of seat. */
+const isCaller = ({ checkedIn, online, seatOnline }: CheckInGuest): boolean => (checkedIn ? online : seatOnline)
+
+export function withCallersLast(guests: readonly CheckInGuest[]): CheckInGuest[] {
+  return [...guests.filter((guest) => !isCaller(guest)), ...guests.filter(isCaller)]
+}
+
+/** A summary such as "12 of 40 here". It counts plus-ones and walk-ins, and at a hybrid event only the room. */
+export function checkInSummary(all: readonly CheckInRow[], { hybrid = false } = {}): string {
+  const rows = hybrid ? all.filter((row) => !isCaller(row)) : all
+  const here = countPeopleHere(rows)
   const expected = rows
     .filter(({ came, state, gone }) => came || (state === 'going' && !gone))
     .reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
-  return t('{here} of {expected} here', { here: countPeopleHere(rows), expected })
+  return hybrid
+    ? t('{here} of {expected} in the room', { here, expected })
+    : t('{here} of {expected} here', { here, expected })
 }
 
 /** The line below the summary, such as "15 in all, with or without an RSVP · 5 online". It may be empty. */
-export function checkInDetails(rows: readonly CheckInRow[], total: number | null, past: boolean): string {
+export function checkInDetails(
+  rows: readonly CheckInRow[],
+  total: number | null,
+  past: boolean,
+  { hybrid = false } = {},
+): string {
   const here = countPeopleHere(rows)
-  const online = countPeopleHere(rows.filter((row) => row.online))
+  const online = countPeopleHere(rows.filter(isCaller))
   // The total lacks unsaved check-ins. For a past event, the notes may have a lower number on purpose.
   const inAll = total === null || past ? total : Math.max(total, here)
 
   const parts = [
     inAll === null ? null : t('{count} in all, with or without an RSVP', { count: inAll }),
-    online === 0 || online === here ? null : t('{count} online', { count: online }),
+    online === 0 || (online === here && !hybrid) ? null : t('{count} online', { count: online }),
   ]
   return parts.filter(Boolean).join(' · ')
 }

@@ -4,6 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { attendanceCount, guestAttended, hasCheckIns } from '#lib/events/attendance/store'
+import { walkIns } from '#lib/events/attendance/store-walk-ins'
 import { isStillComing } from '#lib/events/reminders/store'
 import { joinPersonVisibleToViewerSql } from '#lib/events/store-guest-names'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/store-guest-state-sql'
@@ -136,6 +137,8 @@ export type PartyCount = Pick<ManagedGuest, 'state' | 'mode'> & { rsvps: number;
 
 export type EventStats = {
   parties: PartyCount[]
+  /** How many people the door added without an RSVP. */
+  walkIns: number
   /** How many people came; null if the event is not over, or no one counted them. */
   came: number | null
   /** Whether the event's board is closed, which can happen even before the event starts. */
@@ -147,7 +150,7 @@ export type EventStats = {
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
 export async function readEventStats(eventId: string): Promise<EventStats> {
   const [stats] = await db().$queryRaw<EventStats[]>`
-    ${prepared} SELECT ${attendanceCount} AS "came",
+    ${prepared} SELECT ${attendanceCount} AS "came", ${walkIns} AS "walkIns",
       EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id" AND b."stage" = 'closed') AS "boardIsClosed",
       EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes",
       (SELECT coalesce(json_agg(party), '[]') FROM (
@@ -155,5 +158,5 @@ export async function readEventStats(eventId: string): Promise<EventStats> {
                count(*) AS "rsvps", count(*) + sum(r."plusOnes") AS "people"
           FROM "Rsvp" r WHERE r."eventId" = e."id" GROUP BY 1, 2) party) AS "parties"
       FROM "Event" e WHERE e."id" = ${eventId}::uuid`
-  return stats ?? { parties: [], came: null, boardIsClosed: false, hasNotes: false }
+  return stats ?? { parties: [], walkIns: 0, came: null, boardIsClosed: false, hasNotes: false }
 }

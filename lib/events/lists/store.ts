@@ -16,6 +16,7 @@ import {
   isAheadOnWaitlist,
   isOffered,
   poolsJson,
+  seatsTaken,
   totalSeats,
 } from '#lib/events/seats-and-waitlist/store-rsvp-updates'
 import { isUpcoming } from '#lib/events/store'
@@ -67,7 +68,7 @@ const columns = Prisma.sql`
   e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${attendanceCount} AS "came", e."sequence", e."links",
   ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover",
   ${settingColumns}, ${rsvpsUntil} AS "rsvpsUntil",
-  (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns} AS "going",
+  ${seatsTaken} AS "going",
   (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${onWaitlistSql('q')}) AS "waiting",
   (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isOffered}) AS "offered",
   EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"`
@@ -280,4 +281,11 @@ export async function listMyRsvps(personId: string): Promise<UpcomingRsvp[]> {
 export async function listModerators(eventId: string): Promise<{ id: string; name: string }[]> {
   const where = { moderates: { some: { eventId } } }
   return (await db().person.findMany({ where, select: { id: true, name: true }, orderBy: { id: 'asc' } })).sort(byName)
+}
+
+/** The number of people with a seat at each of these events. */
+export async function countSeatedPeopleByEvent(eventIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+  const rows = await db().$queryRaw<{ id: string; going: number }[]>`
+    SELECT e."id", ${seatsTaken} AS "going" FROM "Event" e WHERE e."id" = ANY(${eventIds}::uuid[])`
+  return new Map(rows.map(({ id, going }) => [id, going]))
 }

@@ -112,13 +112,6 @@ export async function markSettingsOverridden(tx: Tx, eventId: string, parts: rea
      WHERE "id" = ${eventId}::uuid`
 }
 
-/** The number of people with a seat at each of these events. */
-export async function countSeatedPeopleByEvent(eventIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
-  const where = { eventId: { in: [...eventIds] }, status: 'going' as const }
-  const rows = await db().rsvp.groupBy({ by: ['eventId'], where, _count: true, _sum: { plusOnes: true } })
-  return new Map(rows.map(({ eventId, _count, _sum }) => [eventId, _count + (_sum.plusOnes ?? 0)]))
-}
-
 /** Whether an event of a series has an RSVP that is not canceled. */
 export async function hasRsvps(tx: Tx, seriesId: string): Promise<boolean> {
   return (await tx.rsvp.count({ where: { event: { seriesId }, status: { not: 'cancelled' } }, take: 1 })) > 0

@@ -42,6 +42,10 @@ export const poolsJson: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN
   SELECT json_build_object('in-person', ${seatsIn('in-person', Prisma.sql`e."capacity"`)},
     'online', ${seatsIn('online', Prisma.sql`e."onlineSeats"`)}) FROM "Rsvp" q WHERE q."eventId" = e."id") END`
 
+/** SQL: how many seats of event `e` are taken, with plus-ones and walk-ins. */
+export const seatsTaken: Prisma.Sql = Prisma.sql`
+  (SELECT ${headcount} FROM "Rsvp" q WHERE q."eventId" = e."id" AND q."status" = 'going') + ${walkIns}`
+
 /** SQL: the total number of seats of event `e`; null if they are unlimited. */
 export const totalSeats: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN e."capacity" + e."onlineSeats"
   ELSE e."capacity" END`
@@ -50,6 +54,12 @@ export const totalSeats: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THE
 export async function requestModeSwitch(tx: Tx, { id, status }: Rsvp, mode: SeatMode, queuedAt: Date): Promise<void> {
   const wish = status === 'going' ? { wantedMode: mode } : { mode }
   await tx.rsvp.update({ where: { id }, data: { ...wish, queuedAt, offeredUntil: null } })
+}
+
+/** Seats a waitlisted guest in `mode`. They now wait to switch back, with the same `queuedAt` and offer. */
+export async function seatInOtherMode(tx: Tx, id: string, mode: SeatMode, sequence: number): Promise<void> {
+  const wantedMode = mode === 'online' ? 'in-person' : 'online'
+  await tx.rsvp.update({ where: { id }, data: { status: 'going', mode, wantedMode, sequence } })
 }
 
 export async function cancelModeSwitch(tx: Tx, id: string): Promise<void> {

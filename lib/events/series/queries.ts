@@ -8,6 +8,7 @@ import { isRemovalBlocked } from '#lib/events/changes/rules-delete-or-unpublish'
 import { readDependentRecordKinds } from '#lib/events/changes/store-dependent-records'
 import type { Confirmation } from '#lib/events/changes/view'
 import { listUnannouncedEvents } from '#lib/events/invitations/store'
+import { countSeatedPeopleByEvent } from '#lib/events/lists/store'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { isSkippedOrCanceled, patternOf } from '#lib/events/recurrence/rules'
 import { overriddenSettingsOf, settingGroupsOf } from '#lib/events/recurrence/rules-inherited-settings'
@@ -66,7 +67,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   const now = new Date()
   const events = (await store.listOccurrences(db(), id)).filter(({ overAt }) => overAt > now)
   const ids = events.map((event) => event.id)
-  const [ties, going] = await Promise.all([readDependentRecordKinds(db(), ids), store.countSeatedPeopleByEvent(ids)])
+  const [ties, going] = await Promise.all([readDependentRecordKinds(db(), ids), countSeatedPeopleByEvent(ids)])
   const unannounced = new Map(
     (await listUnannouncedEvents(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]),
   )

@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
+import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { countUnthankedGuests } from '#lib/events/feedback/store'
 import { seatGuest } from '#lib/events/guests/commands'
+import { countSeatedPeopleByEvent } from '#lib/events/lists/store'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getGuestListCsv } from '#lib/export/queries'
@@ -100,4 +102,20 @@ it('lets organizers give a free seat to someone who waits, when the waitlist no 
   expect((await rsvpsOf(event)).map(({ status }) => status)).toEqual(['cancelled', 'waitlisted'])
   for (const _twice of [1, 2]) expect(valued(await seatGuest(olga, event.id, bo.id)).status).toBe('going')
   expect(await queued()).toContain('rsvp-seated bo@example.org')
+})
+
+it('lists callers last, and has one number of seats with a walk-in and a plus-one', async () => {
+  const event = await anEvent({ ...soon, mode: 'hybrid', place: 'Back room', separateSeats: true, plusOnes: 1 })
+  const olga = await aMember('Olga', 'organizer')
+  valued(await rsvpAsMember(await aMember('Ana'), event.id, { mode: 'online' }))
+  valued(await rsvpAsMember(await aMember('Bo'), event.id, { plusOnes: 1 }))
+  valued(await addWalkIn(olga, event.id, cy()))
+
+  expect(valued(await getCheckInList(olga, event.id)).guests.map(({ name }) => name)).toEqual(['Bo', 'Cy', 'Ana'])
+
+  const managed = valued(await getEventWithGuestCounts(olga, event.id))
+  expect(await getEvent(visitor, event.slug)).toMatchObject({ going: 4 })
+  expect((await countSeatedPeopleByEvent([event.id])).get(event.id)).toBe(4)
+  expect(countSeatsTaken(managed)).toBe(4)
+  expect([countSeatsTaken(managed, 'in-person'), countSeatsTaken(managed, 'online')]).toEqual([3, 1])
 })

@@ -45,6 +45,7 @@ it('filters guests by their answer, unless that would repeat the canceled RSVPs'
   const shown = (inviteeCounts: ComponentProps<typeof GuestFilter>['inviteeCounts']) =>
     words(
       createElement(GuestFilter, {
+        seatsTaken: 0,
         ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts },
         listQuery: { search: '', show: 'all', sort: 'order', page: 1 },
         found: { counts: { all: 1, going: 0, waitlisted: 0, cancelled: 1 } } as GuestsPage,

@@ -61,6 +61,21 @@ it('has the event’s total below, and how many are online', () => {
   expect(checkInDetails(all, 1, true), 'the notes have a lower number').toMatch(/^1 in all/)
 })
 
+it('leads with the room at a hybrid event', () => {
+  const callers = [
+    guest('Di', { seatOnline: true }),
+    guest('Eve', { seatOnline: true, came: true, checkedIn: false }),
+    guest('Flo', { came: true, online: true }),
+  ]
+  const all = [...guests, ...callers]
+
+  expect(checkInSummary(all, { hybrid: true })).toBe('1 of 2 in the room')
+  expect(checkInDetails(callers, null, false, { hybrid: true })).toBe('2 online')
+
+  const afterDiCame = withPendingCheckIns(all, [{ personId: 'Di', came: true }])
+  expect(checkInSummary(afterDiCame, { hybrid: true })).toBe('2 of 3 in the room')
+})
+
 it('shows a guest on the board as here, with nothing to undo, and counts their plus-ones after a check-in', () => {
   const ana = guest('Ana', { came: true, checkedIn: false, plusOnes: 1 })
   expect([checkInStatusText(ana), checkInButtonLabel(ana, false)]).toEqual(['Here on the board · +1', 'Check in'])

@@ -52,6 +52,7 @@ export default async function DoorPage({
         eventId={id}
         isOrganizer={mayEditEvents(actor)}
         list={door.value}
+        hybrid={event.value.mode === 'hybrid'}
         past={event.value.overAt <= now}
         opens={opensAt && { at: opensAt.toISOString(), now: opensAt <= now }}
       />

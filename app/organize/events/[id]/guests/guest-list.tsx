@@ -27,6 +27,7 @@ type Props = {
   /** The query string as it was sent. */
   asked: Record<string, string | string[] | undefined>
   guests: GuestsPage
+  seatsTaken: number
   /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
   seat: FormAction | null
   emptyText: string
@@ -40,6 +41,7 @@ export async function GuestList({
   listQuery,
   asked,
   guests,
+  seatsTaken,
   seat,
   emptyText,
 }: Props): Promise<ReactNode> {
@@ -54,7 +56,7 @@ export async function GuestList({
   const href = (page: number) => paths.organizeGuests(eventId, { q, show: inviteeFilter?.show ?? show, sort, page })
   const filter = (
     <GuestFilter
-      {...{ eventId, listQuery, inviteeCounts, inviteeFilter, past, addresses }}
+      {...{ eventId, listQuery, inviteeCounts, inviteeFilter, past, addresses, seatsTaken }}
       typed={typedSearchText.parse(asked.q)}
       found={guests}
     />

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
 import { AttendanceLine } from '#components/events/guests/attendance-line.tsx'
+import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
@@ -82,6 +83,7 @@ export default async function GuestsPage({
         listQuery={listQuery}
         asked={asked}
         guests={guests}
+        seatsTaken={countSeatsTaken(event)}
         seat={mayChangeGuests ? seat : null}
         emptyText={emptyGuestListText(event.status, past)}
       />
