@@ -4,9 +4,7 @@ import { t } from '#lib/translation/t'
 /** The default texts of a new community, in Markdown. */
 export const defaultSiteTexts = perLanguage(() => ({
   about: [
-    t(
-      'We meet to talk about what’s on our minds. There’s no agenda, and there are no talks: you bring the topics, and the room chooses.',
-    ),
+    t('We meet to talk about what’s on our minds. There’s no agenda: you bring the topics, and the room chooses.'),
     '',
     t('You don’t have to be an expert, and you don’t have to speak.'),
   ].join('\n'),

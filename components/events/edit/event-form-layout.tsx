@@ -71,7 +71,14 @@ export function EventFormLayout({ fields, extras, draft, when, options, children
               placeholder={t('No limit')}
               inputMode="numeric"
               autoComplete="off"
+              aria-describedby="seats-hint"
             />
+          </div>
+          {/* Too long for the field's width. At a hybrid event, it also moves the next two fields to a row of their own. */}
+          <div className="-mt-3 basis-full group-has-[option[value=online]:checked]/event:hidden sm:ps-56 sm:group-has-[option[value=in-person]:checked]/event:order-last">
+            <p id="seats-hint" className="field-hint">
+              {t('Organizers and moderators need no seat. Leave room for them.')}
+            </p>
           </div>
           <div className="min-w-0 grow basis-full group-has-[option[value=online]:checked]/event:hidden sm:basis-32">
             <TextInput {...field('place')} label={t('Place')} placeholder={t('Room, street, city')} />

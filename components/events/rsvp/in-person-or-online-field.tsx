@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { seatModes } from '#lib/events/schema'
-import { isFull, seatsLeftLabel } from '#lib/events/seats-and-waitlist/view'
+import { isFull } from '#lib/events/seats-and-waitlist/view'
 import { modeNames, type Pools } from '#lib/events/view'
 import { t } from '#lib/translation/t'
 
@@ -15,6 +15,7 @@ export function InPersonOrOnlineField({ pools, scope, chosen, errors }: Props): 
         {seatModes.map((mode, at) => {
           // The first radio button gets the field's id without a suffix, since the error summary links to that id.
           const id = at === 0 ? `${scope}-mode` : `${scope}-mode-${mode}`
+          const full = isFull(pools[mode])
           return (
             <div key={mode} className="checkbox">
               <input
@@ -24,13 +25,15 @@ export function InPersonOrOnlineField({ pools, scope, chosen, errors }: Props): 
                 value={mode}
                 required
                 defaultChecked={chosen === mode}
-                aria-describedby={`${id}-hint`}
+                aria-describedby={full ? `${id}-hint` : undefined}
               />
               <div>
                 <label htmlFor={id}>{modeNames()[mode]}</label>
-                <p id={`${id}-hint`} className="field-hint">
-                  {isFull(pools[mode]) ? t('Full. You’d join the waitlist.') : seatsLeftLabel(pools[mode])}
-                </p>
+                {full ? (
+                  <p id={`${id}-hint`} className="field-hint">
+                    {t('Full. You’d join the waitlist.')}
+                  </p>
+                ) : null}
               </div>
             </div>
           )
