@@ -246,6 +246,11 @@ export const regularBlock = (): MailBlock => ({
   links: [{ label: t('Change that in your settings'), url: `${env().siteUrl}${paths.settings()}#series` }],
 })
 
+export const practiceLine = (): MailBlock => ({
+  text: t('New to moderating?'),
+  links: [{ label: t('Practice first'), url: env().siteUrl + paths.practiceBoard() }],
+})
+
 export const upcomingEventsButton = (): MailBlock => ({
   link: { label: t('See upcoming events'), url: env().siteUrl + paths.events() },
 })

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { eventCard, eventMailSubjectOf } from '#lib/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, practiceLine } from '#lib/events/mail-parts/mail'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { meetingUrlOf } from '#lib/events/rules'
 import { isReminderDue } from '#lib/events/rules-reminders'
@@ -45,6 +45,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
         { text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) },
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...next,
+        ...(roles.includes('moderator') ? [practiceLine()] : []),
         { small: t('Can’t do it? Reply to this email, so we can ask someone else.'), asksForReply: true },
       ],
       t('You got this email because of your role at this event.'),

@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, isOver, practiceLine } from '#lib/events/mail-parts/mail'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { meetingUrlOf, noSuchEvent } from '#lib/events/rules'
 import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
@@ -130,10 +130,12 @@ function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBl
     return [
       { text: t('Sign in with this email address to accept. You then run its board: phases, topics, and the timer.') },
       { link: { label: t('Sign in to moderate'), url: url + paths.signIn(paths.board(event.slug)) } },
+      practiceLine(),
     ]
   return [
     { text: t('You run its board: phases, topics, and the timer. Afterward you can edit the notes.') },
     { link: { label: t('Open the board'), url: url + paths.board(event.slug) } },
+    practiceLine(),
     {
       text: t('Wondering who’ll be there?'),
       links: [{ label: t('See who’s going'), url: url + paths.organizeEvent(event.id) }],
