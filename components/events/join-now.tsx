@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
-import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
@@ -11,8 +10,10 @@ import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 import { StartsIn } from './countdown.tsx'
+import { EmailMyLinkButton } from './email-my-link-button.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
 import { RefreshAtStartAndEnd } from './refresh-at-start-and-end.tsx'
+import { WayToJoinOnline } from './way-to-join-online.tsx'
 
 type Props = {
   event: EventPageView
@@ -50,22 +51,14 @@ function JoinButton({ event, option, boardPath, isOutsider }: Required<Props> & 
         <ButtonLink href={boardPath} plain wide>
           {t('Join the board')}
         </ButtonLink>
+        {option.onlineInstead ? (
+          <WayToJoinOnline slug={slug} way={option.onlineInstead} isOutsider={isOutsider} />
+        ) : null}
         {option.whyNoCall ? <p className="text-fine text-muted">{option.whyNoCall}</p> : null}
       </>
     )
-  if (option.kind === 'email-link' && isOutsider)
-    return (
-      <ButtonLink href={paths.signIn(paths.event(slug))} plain wide>
-        {t('Sign in to join')}
-      </ButtonLink>
-    )
   if (option.kind === 'email-link')
-    return (
-      <form method="post" action={option.email ? paths.api.rsvpLink(slug) : paths.api.rememberedRsvpLink(slug)}>
-        {option.email ? <input type="hidden" name="email" value={option.email} /> : null}
-        <SubmitButton wide>{t('Email me my link')}</SubmitButton>
-      </form>
-    )
+    return <EmailMyLinkButton slug={slug} email={option.email} isOutsider={isOutsider} variant="primary" />
   return (
     <>
       {option.kind === 'call' ? (
@@ -106,8 +99,10 @@ function GetCallLink({ event }: { event: EventPageView }): ReactNode {
 
 function howToGetCallLink(event: EventPageView): string {
   if (event.rsvpsClosed) return t('RSVPs are closed. If you have a seat, we can email you your link again.')
+  if (event.approves && event.pools) return t('Ask for an online seat. You’ll get the link once an organizer approves.')
   if (event.approves) return t('Ask for a seat. You’ll get the link once an organizer approves.')
   if (isFull(event.pools?.online ?? event))
     return t('The call is full. If you have a seat, we can email you your link again.')
+  if (event.pools) return t('Save an online seat, and you can join right away.')
   return t('Save a seat, and you can join right away.')
 }

@@ -114,6 +114,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
       action: z.literal('switch'),
       mode: seatMode,
       wait: z.union([z.boolean(), z.stringbool()]).default(false),
+      keepPlace: optionalBoolean.describe(
+        'For a guest on the waitlist: takes a free seat, and keeps their place or offer for the other kind. It never gives up a seat, and overrides `wait`.',
+      ),
     })
     .describe(
       'Switches to a seat in person or online, or stays there. If none is free, `wait` joins that waitlist, and the guest keeps their current seat meanwhile.',

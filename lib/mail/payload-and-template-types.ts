@@ -57,7 +57,7 @@ export type MailPayloads = {
     added?: true
   }
   /** Tells a guest that they have a seat. `switched` means that it replaces their online or in-person seat. */
-  'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true }
+  'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true; stillWaits?: true }
   /** `expired`: the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them. */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
   /** Offers a seat to a waitlisted guest. `until` is when the offer expires, as an ISO string. */

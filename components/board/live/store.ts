@@ -16,6 +16,7 @@ import {
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'
+import type { WithoutCall } from '#lib/events/meeting-links/api'
 import { t } from '#lib/translation/t'
 import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'
@@ -39,8 +40,8 @@ export type Viewer = {
   seatCallPath?: string | null
   /** The viewer has a seat, or waits for one. */
   hasRsvp?: boolean
-  /** The viewer is on the waitlist, or awaits approval. */
-  waitsForSeat?: boolean
+  /** Empty unless the viewer has an RSVP that doesn't open the call. */
+  withoutCall?: WithoutCall
   moderator: boolean
   going: boolean
   checkedIn?: boolean

@@ -10,6 +10,7 @@ import { cx } from '#components/ui/cx.ts'
 import { ShareButton } from '#components/ui/share-button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 import { meetingHasOpened } from '#lib/board/rules/meeting-time'
+import type { WayToRsvpPage } from '#lib/events/meeting-links/api'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -53,21 +54,21 @@ function subscribeToFocus(listener: () => void): () => void {
 function WayToCall({ event }: { event: BoardEvent }): ReactNode {
   const isNew = useBoard(({ me }) => me === null)
   const checkedIn = useBoard(({ viewer }) => viewer.checkedIn)
-  const waitsForSeat = useBoard(({ viewer }) => viewer.waitsForSeat)
+  const { whyNoCall, onlineInstead } = useBoard(({ viewer }) => viewer.withoutCall) ?? {}
   const openedHere = useSyncExternalStore(
     subscribeToFocus,
     () => readRememberedCallLink(event.id),
     () => null,
   )
   if (checkedIn || openedHere || event.mode === 'in-person') return null
-  if (waitsForSeat && !event.callUrl) return <WaitingForSeat event={event} />
+  if (whyNoCall && !event.callUrl) return <WhyNoCall event={event} reason={whyNoCall} />
 
   const isOnline = event.mode === 'online'
   return (
     <p className={cx('board-line', isOnline && isNew && 'call-first')}>
       {isOnline ? t('Not on the call yet?') : t('Not in the room?')}
       <a
-        href={event.callUrl ?? rsvpPathOf(event)}
+        href={event.callUrl ?? pathToCallLink(event, onlineInstead)}
         className={isOnline && isNew ? buttonClass({ size: 'small' }) : 'text-link'}
       >
         {event.callUrl ? t('Go to the call') : t('Get the link to the call')}
@@ -76,11 +77,17 @@ function WayToCall({ event }: { event: BoardEvent }): ReactNode {
   )
 }
 
+function pathToCallLink(event: BoardEvent, onlineInstead: WayToRsvpPage | undefined): string {
+  if (!onlineInstead) return rsvpPathOf(event)
+
+  return `${'rsvpPath' in onlineInstead ? onlineInstead.rsvpPath : paths.event(event.slug)}#online`
+}
+
 /** The board's stream doesn't tell of seats, so the link loads the page again. */
-function WaitingForSeat({ event }: { event: BoardEvent }): ReactNode {
+function WhyNoCall({ event, reason }: { event: BoardEvent; reason: string }): ReactNode {
   return (
     <p className="board-line">
-      {t('You’ll get the link to the call once you have a seat.')}
+      {reason}
       <a href={paths.board(event.slug)} className="text-link">
         {t('Check again')}
       </a>

@@ -93,7 +93,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
           </OnPhone>,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-x-3 max-sm:justify-end">
-              {seat && isOnWaitlist(guest.state) ? (
+              {seat && (isOnWaitlist(guest.state) || guest.wanted) ? (
                 <SingleButtonForm action={seat} fields={{ id: eventId, personId: guest.id }}>
                   <SubmitButton variant="secondary" size="small">
                     {tRich('Give seat<hidden> to {name}</hidden>', {

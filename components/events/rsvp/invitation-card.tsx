@@ -77,7 +77,7 @@ export function InvitationCard({
           {state === 'going' && !join && !needsOwnLink ? <BoardLink slug={event.slug} board={board} wide /> : null}
           <ShareEventPrompt event={event} state={state} />
           {futureEvents}
-          {join?.kind === 'email-link' ? null : (
+          {join?.kind === 'email-link' || (join?.kind === 'board' && join.onlineInstead) ? null : (
             <WayToMyRsvp
               slug={event.slug}
               email={email}

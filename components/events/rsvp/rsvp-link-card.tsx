@@ -3,6 +3,7 @@ import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -27,6 +28,7 @@ import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
+import { JoinOnlineInstead } from './join-online-instead.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
@@ -152,9 +154,18 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
     </>
   )
 
+  // Without a seat in the room, the call matters more than the board.
+  const callIsMain = link.mayJoinOnline && link.state === 'waitlisted'
+  const joinOnline = link.mayJoinOnline ? (
+    <JoinOnlineInstead token={token} event={event} isMainButton={callIsMain} />
+  ) : null
+
   return (
     <>
-      <JoinNow event={event} option={join} boardPath={link.boardPath} isOutsider={props.isOutsider} />
+      <div className={cx('contents', callIsMain && 'second-choice')}>
+        <JoinNow event={event} option={join} boardPath={link.boardPath} isOutsider={props.isOutsider} />
+      </div>
+      {join ? joinOnline : null}
       {hasOffer ? <SeatOffer token={token} event={event} readerZone={props.readerZone} /> : null}
       {mayDeclineOffer ? cancelForm : null}
       {asksStillComing ? (
@@ -173,10 +184,11 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           board={props.board}
           path={link.boardPath}
           wide
-          // Use the secondary style if there is already a primary button above.
-          {...((asksStillComing || hasOffer) && { variant: 'secondary' })}
+          // Use the secondary style if there is already a primary button.
+          {...((asksStillComing || hasOffer || callIsMain) && { variant: 'secondary' })}
         />
       )}
+      {join ? null : joinOnline}
       {comesFromLink ? changeOrCancel : null}
       {ticket ? <CheckInQrCode {...ticket} /> : null}
       <ShareEventPrompt event={event} state={link.state} />
@@ -216,7 +228,7 @@ function ChangeMyRsvp(props: RsvpLinkCardProps): ReactNode {
     <details className="fold" open={isOpen}>
       <summary>{t('Change my RSVP')}</summary>
       <div className="mt-3 grid gap-5">
-        <InPersonOrOnlineSwitch token={token} event={link.event} />
+        {link.mayJoinOnline ? null : <InPersonOrOnlineSwitch token={token} event={link.event} />}
         <RsvpDetailsForm {...props} />
         {link.mayActForGuest ? (
           <ButtonLink href={`${paths.rsvp(token)}?change=1`} variant="secondary" wide>

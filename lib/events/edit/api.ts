@@ -158,7 +158,7 @@ export const changeEventGuests = operation({
   path: '/api/organize/events/{eventId}/guests',
   tag: 'organizing',
   summary:
-    'Adds a guest, or approves one who waits for that. They get a seat, or a place on the waitlist if the event is full. Gives someone on the waitlist a free seat. Or removes a guest, and their seat goes to the waitlist; someone who waits for approval is declined. Each emails the guest, a removal with your `reason` if you give one.',
+    'Adds a guest, or approves one who waits for that. They get a seat, or a place on the waitlist if the event is full. Gives someone on the waitlist a free seat, also if they wait to switch. Or removes a guest, and their seat goes to the waitlist; someone who waits for approval is declined. Each emails the guest, a removal with your `reason` if you give one.',
   byToken: true,
   params: eventParams,
   body: guestActionBody,

@@ -121,15 +121,17 @@ export async function approveGuests(
 
 /**
  * Gives a waitlisted guest a free seat and emails them. Organizers need this in the last 2 hours before the start, when
- * the waitlist no longer fills seats by itself. Idempotent.
+ * the waitlist no longer fills seats by itself. A guest who waits to switch gets that seat. Idempotent.
  */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
-  return withLockedGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
-    if (!isOnWaitlist(state)) return ok(null)
+  return withLockedGuest(actor, eventId, personId, async (tx, { seats, rsvp, state }) => {
+    if (!isOnWaitlist(state) && !rsvp.wantedMode) return ok(null)
     const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await fillFreeSeatsFromWaitlist(tx, eventId, [rsvp.id])
-    if ((await readChangedGuest(tx, eventId, person)).state !== 'going')
+
+    const after = await store.findRsvp(tx, eventId, personId)
+    if (after?.status !== 'going' || after.wantedMode)
       return fail(
         'conflict',
         'event-full',

@@ -21,6 +21,12 @@ export type Joiner = {
   boardName: string
 }
 
+/** How a guest gets to their RSVP page: straight, or by email. `email` is null if the server knows it from a cookie. */
+export type WayToRsvpPage = { rsvpPath: string } | { email: string | null }
+
+/** For a viewer who can't get into the call: the way to “Join online instead”, or else the reason. */
+export type WithoutCall = { onlineInstead?: WayToRsvpPage; whyNoCall?: string }
+
 /** What the main button of a page does while it is time for the meeting. */
 export type JoinOption =
   /** Joins with a guest's personal link. `details`, such as a passcode, are set if the page has no other way to them. */
@@ -31,8 +37,7 @@ export type JoinOption =
   | { kind: 'email-link'; email: string | null }
   /** Leads to the forms that save a seat, or email its link again. */
   | { kind: 'get-link' }
-  /** `whyNoCall` is set if there is a call that this viewer can't get into. */
-  | { kind: 'board'; whyNoCall?: string }
+  | ({ kind: 'board' } & WithoutCall)
 
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000

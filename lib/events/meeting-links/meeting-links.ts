@@ -2,26 +2,17 @@ import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import type { SeatClaim } from '#lib/auth/seat-cookie'
 import { checkToken, makeToken, readToken, tokenGivesSeat } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import type { Event, Person, Rsvp } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { linkRsvpToParticipant, setCheckIn } from '#lib/events/attendance/store'
-import {
-  invalidLinkError,
-  joinDetailsOf,
-  meetingUrlOf,
-  rsvpLinkExpiry,
-  withOnlyPlaceOrMeetingLink,
-} from '#lib/events/rules'
-import { isMeetingTime, meetingOpensAt } from '#lib/events/rules-meeting-time'
+import { invalidLinkError, joinDetailsOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
+import { meetingOpensAt } from '#lib/events/rules-meeting-time'
 import { isPublicEvent, publishedAndUpcomingEvents } from '#lib/events/rules-status'
 import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
-import { t } from '#lib/translation/t'
 import {
   type JoinBarrier,
   type Joiner,
-  type JoinOption,
   joinBarrierMessages,
   meetingLinkTokenScope,
   meetingUrlOrRefusalOf,
@@ -138,7 +129,7 @@ export async function getMeetingLinkPageData(actor: Actor, text: string): Promis
   }
 }
 
-function joinerOf(
+export function joinerOf(
   actor: Actor,
   { person, participantId, givesSeat }: Pick<JoinRsvp, 'person' | 'participantId' | 'givesSeat'>,
 ): Joiner {
@@ -146,64 +137,6 @@ function joinerOf(
 
   const namesGuest = givesSeat || !(person.nameHidden || participantId)
   return { name: person.name, signedIn: false, boardName: namesGuest ? person.name : '' }
-}
-
-/**
- * A guest who isn't signed in, but was recognized by a link or its cookie. An invitation doesn't open the call, because
- * people forward invitations.
- */
-export type KnownGuest =
-  | { email: string; by: 'rsvp-link'; givesSeat: boolean }
-  | { email: string; by: 'seat-cookie' | 'invitation' | 'invitation-cookie' }
-
-/** How this viewer gets into the meeting. Null unless it is about to start, or running. */
-export async function getJoinOption(
-  actor: Actor,
-  event: EventPageView,
-  guest: KnownGuest | null = null,
-): Promise<JoinOption | null> {
-  if (!isMeetingTime(event, new Date())) return null
-
-  const row = await db().event.findUniqueOrThrow({ where: { id: event.id } })
-  const url = meetingUrlOf(row)
-  if (!url && !joinDetailsOf(row)) return { kind: 'board' }
-
-  const member = actor.kind === 'member' && guest?.by !== 'rsvp-link' ? actor : null
-  if (member && (isOrganizer(actor) || event.moderates)) return url ? { kind: 'call', url } : { kind: 'board' }
-
-  const email = (member ?? guest)?.email
-  if (!email) return { kind: 'get-link' }
-
-  const where = { eventId: event.id, person: { email }, status: { not: 'cancelled' as const } }
-  const rsvp = await db().rsvp.findFirst({ where, include: { person: true } })
-  if (rsvp) return joinOptionOfRsvp(actor, { ...rsvp, event: row }, member ? null : guest)
-  return event.rsvpsClosed ? { kind: 'board', whyNoCall: t('RSVPs are closed.') } : { kind: 'get-link' }
-}
-
-/** @param guest - null if the RSVP is the signed-in member's */
-function joinOptionOfRsvp(
-  actor: Actor,
-  rsvp: Rsvp & { person: Person; event: Event },
-  guest: KnownGuest | null,
-): JoinOption {
-  const access = meetingUrlOrRefusalOf(rsvp, rsvp.event, new Date())
-  if ('barrier' in access) {
-    const waits = access.barrier === 'waitlisted' || access.barrier === 'unapproved'
-    return waits
-      ? { kind: 'board', whyNoCall: t('You’ll get the link to the call once you have a seat.') }
-      : { kind: 'board' }
-  }
-
-  if (guest?.by === 'invitation') return { kind: 'email-link', email: guest.email }
-  if (guest?.by === 'invitation-cookie') return { kind: 'email-link', email: null }
-
-  const link = { ...rsvp, givesSeat: guest?.by !== 'rsvp-link' || guest.givesSeat }
-  return {
-    kind: 'personal-link',
-    token: personalMeetingTokenOf(link),
-    ...joinerOf(actor, link),
-    ...(guest?.by === 'seat-cookie' && { details: joinDetailsOf(rsvp.event) }),
-  }
 }
 
 /** The personal link of someone with a seat online; null for everyone else. */
@@ -234,7 +167,7 @@ export type JoinLinkFields = {
   givesSeat?: boolean
 }
 
-function personalMeetingTokenOf({ id, generation, event, givesSeat = true }: JoinLinkFields): string {
+export function personalMeetingTokenOf({ id, generation, event, givesSeat = true }: JoinLinkFields): string {
   const scope = meetingLinkTokenScope({ eventId: event.id, generation })
   return makeToken(id, rsvpLinkExpiry(event.endsAt), { ...scope, givesSeat })
 }

@@ -130,7 +130,7 @@ export const actByLink = operation({
     409: [
       ...['link-expired', 'not-confirmed', 'already-confirmed', 'event-cancelled', 'event-over', 'id-reused'],
       ...['no-seat', 'seats-taken', 'seats-shared', 'taken-already', 'board-closed', 'not-proposing'],
-      ...['no-offer', 'rsvps-closed', 'too-many-topics', 'board-full', 'canceled-by-organizer'],
+      ...['no-offer', 'rsvps-closed', 'too-many-topics', 'board-full', 'canceled-by-organizer', 'seated-meanwhile'],
     ],
     429: ['too-many-changes'],
     503: ['board-overloaded'],

@@ -42,6 +42,7 @@ import { shouldAskIfStillComing } from '#lib/events/rules-reminders'
 import type { Answer } from '#lib/events/rules-rsvp-questions'
 import { isPublicEvent } from '#lib/events/rules-status'
 import type { SeatMode } from '#lib/events/schema'
+import { readMayJoinOnline } from '#lib/events/seats-and-waitlist/store'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from '#lib/events/store'
 import type { EventPageView, NameChoice, UpcomingRsvp } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -182,6 +183,8 @@ export type RsvpLinkView = {
   nameChoice: NameChoice | null
   /** Whether to ask "Still coming?". */
   asksStillComing: boolean
+  /** Whether to offer “Join online instead”. */
+  mayJoinOnline: boolean
 }
 
 /** The data for the page of an RSVP link. Writes nothing, since email programs open links too. */
@@ -219,6 +222,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     mayActForGuest,
     nameChoice: nameChoiceOfLink(await readNameChoice(db(), event.id, person?.id ?? null), mayActForGuest),
     asksStillComing: await asksIfStillComing(rsvp, row),
+    mayJoinOnline: rsvp !== null && (await readMayJoinOnline({ ...rsvp, event: row })),
   })
 }
 

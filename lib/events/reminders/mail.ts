@@ -8,6 +8,7 @@ import {
   eventMailSubjectOf,
   guestTimeZoneOf,
   loadRsvpForMail,
+  practiceLine,
   type RsvpForMail,
   rsvpFooterReason,
   type TopicTeaser,
@@ -18,6 +19,7 @@ import { personalMeetingUrlOf, seatUrlOf } from '#lib/events/meeting-links/meeti
 import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { isReminderDue } from '#lib/events/rules-reminders'
+import { joinOnlineInsteadBlocks } from '#lib/events/seats-and-waitlist/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { getSite } from '#lib/site/queries'
@@ -38,8 +40,14 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const joinUrl = personalMeetingUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await listRolesOfPersonAtEvent(event.id, rsvp.personId)
-    const roleNote =
-      roles.length > 0 ? [{ text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) }] : []
+    const roleNote = [
+      ...(roles.length > 0
+        ? [{ text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) }]
+        : []),
+      ...(roles.includes('moderator') ? [practiceLine()] : []),
+    ]
+    const onlineInstead = await joinOnlineInsteadBlocks(rsvp)
+
     if (reminder === 'hour')
       return renderMail(
         eventMailSubjectOf(t('Starting soon'), event),
@@ -48,6 +56,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { text: t('We start within the hour. See you there.') },
           await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
           ...takePartBlocks(rsvp),
+          ...onlineInstead,
           ...roleNote,
           ...(await directionsAndTicketBlocks(rsvp)),
           { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
@@ -73,6 +82,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           about,
           { link: { label: t('Keep or release my seat'), url: link } },
           { small: t('If you don’t answer, you keep your seat.') },
+          ...onlineInstead,
           ...topics.blocks,
           topicsLine(rsvp),
           ...roleNote,
@@ -92,6 +102,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         ...topics.blocks,
         ...topics.lastTime,
         ...(await directionsAndTicketBlocks(rsvp)),
+        ...onlineInstead,
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
       rsvpFooterReason(rsvp),

@@ -3,7 +3,7 @@ import { markStillComing } from '#lib/events/reminders/store'
 import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
-import { fillFreeSeatsFromWaitlist } from '#lib/events/seats-and-waitlist/commands'
+import { fillFreeSeatsFromWaitlist, seatWhileWaiting } from '#lib/events/seats-and-waitlist/commands'
 import { decideSeatStatus, seatPoolOf } from '#lib/events/seats-and-waitlist/rules'
 import {
   cancelModeSwitch,
@@ -20,12 +20,13 @@ const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', t('You canceled y
 
 /**
  * Switches a guest between in person and online. If the new mode is full, the guest keeps their seat, and with `wait`
- * also joins the new mode's waitlist. Choosing the current mode cancels a pending switch. Idempotent.
+ * also joins the new mode's waitlist. Choosing the current mode cancels a pending switch. With `keepPlace`, a
+ * waitlisted guest takes a free seat and goes on waiting. Idempotent.
  */
 export async function switchSeatModeByLink(
   tx: Tx,
   text: string,
-  { mode, wait }: { mode: SeatMode; wait: boolean },
+  { mode, wait, keepPlace }: { mode: SeatMode; wait: boolean; keepPlace?: boolean | undefined },
 ): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -35,18 +36,32 @@ export async function switchSeatModeByLink(
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   if (!event.separateSeats) return fail('conflict', 'seats-shared', t('Your seat is good both in person and online.'))
+
   const pool = seatPoolOf(event, mode)
   if (pool === seatPoolOf(event, rsvp.mode)) {
+    if (keepPlace) return ok(null)
+
     await cancelModeSwitch(tx, rsvp.id)
     await fillFreeSeatsFromWaitlist(tx, event.id)
     return ok(null)
   }
   if (rsvp.wantedMode === mode) return ok(null)
+  if (keepPlace && rsvp.status === 'going')
+    return fail('conflict', 'seated-meanwhile', t('You just got the seat you were waiting for, so we changed nothing.'))
+
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
-  if (!wait && !isFree && !rsvp.awaitsApproval) return allSeatsTakenError(rsvp.status === 'going', mode)
+  const mayWait = rsvp.awaitsApproval || (wait && !keepPlace)
+  if (!isFree && !mayWait) return allSeatsTakenError(rsvp.status === 'going', mode)
+
   // Limit how often a guest may switch between in person and online, because each switch sends an email.
   const rateLimit = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!rateLimit.ok) return rateLimit
+
+  if (keepPlace && !rsvp.awaitsApproval) {
+    await seatWhileWaiting(tx, locked.value, mode)
+    return ok(null)
+  }
+
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
   await fillFreeSeatsFromWaitlist(tx, event.id, isFree ? [rsvp.id] : [])
   return ok(null)

@@ -16,6 +16,7 @@ import {
 } from '#lib/events/mail-parts/mail'
 import { guestState } from '#lib/events/rules-guest-state'
 import { isPublishedAndUpcoming } from '#lib/events/rules-status'
+import { joinOnlineInsteadBlocks } from '#lib/events/seats-and-waitlist/mail'
 import { perLanguage } from '#lib/language'
 import type { MailPayloads, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
@@ -54,6 +55,7 @@ export async function waitlistedMail(payload: Payload, to: string): Promise<Rend
       ...(note ? [{ text: note }] : []),
       await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
       { link: { label: t('View or cancel your RSVP'), url: manageRsvpUrl(rsvp) } },
+      ...(await joinOnlineInsteadBlocks(rsvp)),
       topicsLine(rsvp),
     ],
     rsvpFooterReason(rsvp),

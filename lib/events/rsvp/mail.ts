@@ -180,6 +180,12 @@ const switchedModeText = ({ mode }: { mode: string }) => [
     : t('You’re joining in person now, and you gave up your online seat.'),
 ]
 
+const stillWaitsText = ({ mode }: { mode: string }) => [
+  mode === 'online'
+    ? t('You’re joining online, and you’re still on the in-person waitlist.')
+    : t('You’re joining in person, and you’re still on the online waitlist.'),
+]
+
 /** The templates of the emails that confirm a seat. `ask` builds extra questions for the end of the email. */
 export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
@@ -195,11 +201,12 @@ export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTempla
         ask,
       )
     },
-    'rsvp-seated': ({ rsvpId, sequence, switched, approved }, to) => {
+    'rsvp-seated': ({ rsvpId, sequence, switched, approved, stillWaits }, to) => {
       if (approved) {
         const news = () => [t('An organizer approved your RSVP. See you there.')]
         return calendarInvitationMail(rsvpId, to, sequence, t('Your seat is saved'), news, ask)
       }
+      if (stillWaits) return calendarInvitationMail(rsvpId, to, sequence, t('Your seat is saved'), stillWaitsText, ask)
       if (switched) return calendarInvitationMail(rsvpId, to, sequence, t('You switched'), switchedModeText, ask)
 
       const news = () => [t('A seat opened up, and it’s yours.')]

@@ -12,6 +12,7 @@ import {
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
+import { joinOnlineInsteadBlocks } from '#lib/events/seats-and-waitlist/mail'
 import { findEventBySlug } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
@@ -61,6 +62,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
       { text: t('Here’s the link to your RSVP again.') },
       await eventCard(rsvp.event, site, joinUrl, guestTimeZoneOf(rsvp)),
       { link: manage },
+      ...(await joinOnlineInsteadBlocks(rsvp)),
       ...(rsvp.status === 'cancelled' ? [] : [topicsLine(rsvp)]),
       { small: t('Didn’t ask for it? Ignore this email. Your RSVP stays as it is.') },
     ],

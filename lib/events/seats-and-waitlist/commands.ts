@@ -1,6 +1,7 @@
 import type { Tx } from '#lib/db/client'
-import type { Event } from '#lib/db/generated/client'
+import type { Event, Rsvp } from '#lib/db/generated/client'
 import { checkEventAcceptsRsvps, nextCalendarSequenceIfInvited } from '#lib/events/rules'
+import type { SeatMode } from '#lib/events/schema'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
@@ -8,7 +9,7 @@ import { enqueuePendingRsvpTopics } from './pending-topics.ts'
 import { computeWaitlistPromotions, seatOfferDeadlineOf, selectPartiesToSeat, type WaitingParty } from './rules.ts'
 import type { Seats } from './store.ts'
 import { lockSeats } from './store.ts'
-import { markRsvpsApproved } from './store-rsvp-updates.ts'
+import { markRsvpsApproved, seatInOtherMode } from './store-rsvp-updates.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 export type LockedSeats = Seats
@@ -72,6 +73,19 @@ export async function approveRsvps(
   await enqueuePendingRsvpTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)
   await post(waiting.map(({ id, person }) => ({ kind: 'rsvp-waitlisted', to: person.email, payload: { rsvpId: id } })))
+}
+
+/** Gives a waitlisted guest a free seat of the other kind, and emails them. The caller must lock the Event row. */
+export async function seatWhileWaiting(
+  tx: Tx,
+  { seats, rsvp, email }: { seats: LockedSeats; rsvp: Rsvp; email: string },
+  mode: SeatMode,
+): Promise<void> {
+  const sequence = nextCalendarSequenceIfInvited(rsvp, seats.event.sequence)
+
+  await seatInOtherMode(tx, rsvp.id, mode, sequence)
+  await enqueuePendingRsvpTopics(tx, [rsvp])
+  await enqueueMails(tx, [{ kind: 'rsvp-seated', to: email, payload: { rsvpId: rsvp.id, sequence, stillWaits: true } }])
 }
 
 const idsOf = (waiting: readonly WaitingParty[]) => waiting.map(({ id }) => id)

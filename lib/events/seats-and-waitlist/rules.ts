@@ -95,6 +95,17 @@ export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingPar
   return size <= free && !isWanted ? 'going' : 'waitlisted'
 }
 
+/** Whether an approved guest who has a seat in the room, or waits for one, would get seats online for their party now. */
+export function mayJoinOnlineInstead(
+  { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
+  rsvp: { status: string; mode: string | null; wantedMode: string | null; plusOnes: number; awaitsApproval: boolean },
+): boolean {
+  if (seatPoolOf(event, rsvp.mode) !== 'in-person' || !checkEventAcceptsRsvps(plan, now).ok) return false
+  if (rsvp.status === 'cancelled' || rsvp.awaitsApproval || rsvp.wantedMode) return false
+
+  return decideSeatStatus(plan, { pool: 'online', size: 1 + rsvp.plusOnes }) === 'going'
+}
+
 /** A copy of the seat plan with a new party added: seated, or at the end of the waitlist. */
 export function seatPlanWithNewParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
   const seats = plan.pools[party.pool]

@@ -1,9 +1,9 @@
-import type { Tx } from '#lib/db/client'
+import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { Answer } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
-import { type Pool, type SeatPlan, type SeatStatus, seatPoolOf } from './rules.ts'
+import { mayJoinOnlineInstead, type Pool, type SeatPlan, type SeatStatus, seatPoolOf } from './rules.ts'
 
 /** Locks the event until commit, then reads its seats, its waitlist and the database’s time. */
 export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> {
@@ -15,6 +15,14 @@ export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> 
 export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const event = await tx.event.findUnique({ where: { id: eventId } })
   return event && querySeatsAndWaitlist(tx, event)
+}
+
+/** Whether to offer this guest “Join online instead”. */
+export async function readMayJoinOnline(rsvp: Rsvp & { event: { separateSeats: boolean } }): Promise<boolean> {
+  if (seatPoolOf(rsvp.event, rsvp.mode) !== 'in-person') return false
+
+  const seats = await readSeats(db(), rsvp.eventId)
+  return seats !== null && mayJoinOnlineInstead(seats, rsvp)
 }
 
 /** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */

@@ -1,10 +1,8 @@
 import { z } from 'zod'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
 import { type GuestState, isActiveRsvp } from '#lib/events/rules-guest-state'
-import type { EventStatus } from '#lib/events/rules-status'
-import type { EventMode } from '#lib/events/schema'
 import { eventParams } from '#lib/events/schema'
-import { callLinkHint } from '#lib/events/view'
+import { callLinkHint, type EventPageView } from '#lib/events/view'
 import { operation } from '#lib/http/handler/api-operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 import { tField } from '#lib/translation/t'
@@ -22,9 +20,12 @@ export function mapUrl(place: string): string {
 
 /** Says that the link comes by email, unless the page already shows it, or the viewer's RSVP has ended. */
 export function callLinkHintForViewer(
-  event: { mode: EventMode; status: EventStatus },
+  event: Pick<EventPageView, 'mode' | 'status' | 'pools' | 'mine'>,
   seat: { state: GuestState | undefined; access: EventAccess | null },
 ): string {
+  // With separate seats, only one that is known to be online brings the link.
+  if (event.pools && seat.state && event.mine?.mode !== 'online') return ''
+
   const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isActiveRsvp(seat.state)
   return seat.access?.joinUrl || hasLeft ? '' : callLinkHint(event, seat.state === 'going')
 }

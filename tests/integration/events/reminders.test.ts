@@ -10,6 +10,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { saveVenue } from '#lib/events/venue/venue'
 import { newId } from '#lib/ids'
+import { enqueueMail } from '#lib/mail/outbox'
 import { createSite } from '#lib/site/store'
 import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued, tokenIn } from '#tests/support/mails'
@@ -278,4 +279,24 @@ it.each([
   expect(mails.map(({ subject }) => subject.split(/[:?]/)[0])).toEqual(subjects)
   expect(mails.some(({ text }) => text.includes('someone else can have it'))).toBe(seats.capacity !== null)
   expect(valued(await getRsvpLinkPageData(visitor, ana.link)).asksStillComing).toBe(subjects.includes('Still coming'))
+})
+
+it('offers the practice board in each email to a moderator, with or without a seat', async () => {
+  const event = await anEvent(startingIn(20 * hour))
+  const ana = await aSeat('Ana', event)
+  const moderators = [await aSeat('Mo', event), await aMember('Mia')]
+  for (const { id, email } of moderators) {
+    await db().eventModerator.create({ data: { eventId: event.id, personId: id } })
+    await enqueueMail(db(), { kind: 'moderator-chosen', to: email, payload: { eventId: event.id } })
+  }
+  await deliver()
+  await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-20 * day) } })
+
+  await sendDueInvitationsAndReminders()
+  await deliver()
+
+  const offersPractice = async ({ email }: { email: string }) =>
+    (await mailbox(email)).map(({ text }) => /Practice first:\s+\S+\/practice/.test(text))
+  for (const moderator of moderators) expect(await offersPractice(moderator)).toEqual([true, true])
+  expect(await offersPractice(ana)).toEqual([false])
 })

@@ -9,13 +9,13 @@ import { invitationToken } from '#lib/events/invitations/mail'
 import {
   checkInByMeetingLink,
   findSeatOfMeetingLink,
-  getJoinOption,
   getMeetingLinkPageData,
   seatPathOf,
 } from '#lib/events/meeting-links/meeting-links'
 import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation, invitationCookiesFor } from '#lib/events/rsvp/invitation'
+import { getJoinOption } from '#lib/events/rsvp/join-option'
 import { getRememberedSeat, openSeatLink, remembersGuestOfLink } from '#lib/events/rsvp/remembered-seat'
 import { getJoinDetailsByRsvpLink } from '#lib/events/venue/venue'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'

@@ -19,6 +19,7 @@ it('finds the fields of objects, unions and wrapped schemas', () => {
     'wasNamed',
     'alwaysNamed',
     'wait',
+    'keepPlace',
     ...questionSlots.map((slot) => `answer${slot}`),
     ...questionSlots.map((slot) => `question${slot}`),
     'timeZone',

@@ -1,11 +1,12 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
-import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links/meeting-links'
+import { getMyMeetingLinkPath } from '#lib/events/meeting-links/meeting-links'
 import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#lib/events/pages/queries'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { getOwnDecline } from '#lib/events/rsvp/invitation'
+import { getJoinOption, getWithoutCall } from '#lib/events/rsvp/join-option'
 import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
@@ -70,6 +71,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const ignoresCookie = over || loaded.rsvpDraft || query.sent === '1'
   const remembered = ignoresCookie ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const join = await getJoinOption(actor, stored, remembered)
+  const withoutCall = join || !event.pools ? null : await getWithoutCall(actor, event, remembered)
   const meetingIsOpen = isMeetingTime(stored, new Date())
 
   const sentForm = query.sent === 'link' ? 'rsvp-again' : 'rsvp'
@@ -91,6 +93,8 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     over,
     remembered,
     join,
+    /** Only until the event is live. Then `join` has it. */
+    onlineInstead: withoutCall?.onlineInstead,
     meetingIsOpen,
     sentTo,
     mailbox,

@@ -7,6 +7,7 @@ import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
 import { talkRowsOf } from '#components/events/talk-rows.tsx'
+import { WayToJoinOnline } from '#components/events/way-to-join-online.tsx'
 import { WithList } from '#components/events/with-list.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
@@ -150,6 +151,7 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
       )}
     >
       <RsvpCard {...viewer.card} />
+      {page.onlineInstead && !query.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
       {actor.kind === 'member' && viewer.offersFutureEvents ? (
         <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={query.chose} />
       ) : null}
