@@ -197,6 +197,15 @@ const oneEvent = inOrder(
   atLatest(inOrder(meeting, ending, stranger.opensAllLinks, rarely(stranger.takesSeat), maybe(meetings.copy))),
 )
 
+const fullRoom = inOrder(
+  organizer.shrinkRoom,
+  guests.rush,
+  maybe(inOrder(time.lastDay, guests.giveUpSeat)),
+  guests.joinOnlineInstead,
+  anything,
+  guests.giveUpSeat,
+)
+
 /** How the series begins, and what happens then. */
 export type Plan = { settings: { repeat: string }; titles: { series: string; single: string }; steps: Step[] }
 
@@ -226,6 +235,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     series.admitAnyone,
     atLatest(inOrder(library.addLinkFromNotes, library.tidyLibrary)),
     membersOnly.closeForAMoment,
+    fullRoom,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { db } from '#lib/db/client'
+import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { setOwnRegularStatus } from '#lib/events/regulars/commands'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#lib/events/regulars/future-events'
 import { volunteerForRole } from '#lib/events/roles/commands'
@@ -13,9 +14,10 @@ import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/ac
 import { createSession } from '#lib/people/person/store'
 import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
+import { Breach } from '#tests/season/breach'
 import { invitationTokens, type Mail } from '#tests/season/inbox'
-import { type Scene, settle, step, weighted } from '#tests/season/step'
-import { names, type Person, rsvpOf } from '#tests/season/world'
+import { type Scene, settle, step, userStep, weighted } from '#tests/season/step'
+import { labelOf, names, type Person, rsvpOf } from '#tests/season/world'
 
 const mode = fc.constantFrom('in-person', 'online')
 const plusOnes = fc.constantFrom(0, 0, 0, 1)
@@ -26,12 +28,14 @@ export function lastToken(mails: Mail[], part: string): string | undefined {
   return tokens.map(decodeURIComponent).at(-1)
 }
 
-/** Acts by the link in the person's latest email about the event. */
-async function followLink({ person, event }: Scene, action: object) {
-  const token = lastToken(
-    person.inbox.filter(({ eventIds }) => eventIds.includes(event.id)),
-    'rsvp',
-  )
+/** The link in the person's latest email about the event. */
+function rsvpTokenOf({ person, event }: Scene): string | undefined {
+  const mails = person.inbox.filter(({ eventIds }) => eventIds.includes(event.id))
+  return lastToken(mails, 'rsvp')
+}
+
+async function followLink(scene: Scene, action: object) {
+  const token = rsvpTokenOf(scene)
   return token ? actByToken(token, action) : null
 }
 
@@ -180,7 +184,42 @@ const changeParty = step('PERSON changes their party at EVENT', { plusOnes: fc.n
   followLink(scene, { action: 'party', ...chosen }),
 )
 
+/** Presses the button if the person's RSVP page has it. It must then work, and cost a waiting guest nothing. */
+async function pressJoinOnline(scene: Scene) {
+  const token = rsvpTokenOf(scene)
+  const before = rsvpOf(scene.event, scene.person)
+  const page = token ? await getRsvpLinkPageData(visitor, token) : null
+  if (!before || !page?.ok || !page.value.mayJoinOnline) return null
+
+  const keepPlace = before.status === 'waitlisted'
+  const done = await followLink(scene, { action: 'switch', mode: 'online', keepPlace })
+  if (!done?.ok && done?.failure.kind === 'limited') return done
+
+  const { id, queuedAt, offeredUntil } = before
+  const waits = keepPlace ? { wantedMode: 'in-person', queuedAt, offeredUntil } : { wantedMode: null }
+  if ((await db().rsvp.count({ where: { id, status: 'going', mode: 'online', ...waits } })) === 0)
+    throw new Breach('Joining online gives a seat, and keeps a place', `${scene.person.name}, ${labelOf(scene.event)}`)
+
+  return done
+}
+
+export const joinOnlineInstead = userStep(
+  'The first guest who waits for the room of EVENT joins online instead',
+  ['organizer'],
+  {},
+  async ({ world, event }) => {
+    for (const person of world.people.filter((one) => rsvpOf(event, one)?.status === 'waitlisted')) {
+      const done = await pressJoinOnline({ world, event, person })
+      if (done) return done
+    }
+    return null
+  },
+)
+
 const switchSeat = step('PERSON switches between in person and online at EVENT', {}, async (scene) => {
+  const joinedOnline = await pressJoinOnline(scene)
+  if (joinedOnline) return joinedOnline
+
   const { world, event, person } = scene
   const rsvp = rsvpOf(event, person)
   const mode = rsvp?.mode === 'online' ? 'in-person' : 'online'

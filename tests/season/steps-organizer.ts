@@ -129,6 +129,10 @@ const changeEvent = step('EVENT changes', { change: setting, choices }, (scene, 
   edit(scene, change, choices),
 )
 
+export const shrinkRoom = step('EVENT gets one seat in the room, and three online', {}, (scene) =>
+  edit(scene, { mode: 'hybrid', separateSeats: true, capacity: 1, onlineSeats: 3 }, { emailInvited: true }),
+)
+
 export const move = step('EVENT moves', { days: fc.constantFrom(-2, -1, 1, 10), choices }, (scene, { days, choices }) =>
   edit(scene, { date: addDays(scene.event.date, days) }, choices),
 )
