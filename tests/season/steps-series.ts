@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { POST as futureEventsRoute } from '#app/api/future-events/[token]/route'
 import { POST as undoRoute } from '#app/api/undo-series/[token]/route'
 import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import { getFutureEventsOptions } from '#lib/events/regulars/future-events'
 import type { SeriesPrivacy } from '#lib/events/rules-inherited-privacy'
 import { editSeries } from '#lib/events/series/commands'
@@ -15,7 +16,7 @@ import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
 import { filledIn } from '#tests/season/steps-organizer'
 import { hasActiveRsvp, laptopOf } from '#tests/season/users'
-import type { Person, StoredEvent } from '#tests/season/world'
+import type { Person, StoredEvent, World } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 
 /** Presses “Save me a seat every time” for the first guest whose link offers it. Returns the token of their Undo. */
@@ -75,13 +76,25 @@ export const bookAndUndo = userStep(
   },
 )
 
+/** New privacy gives a board a new version, which must not count as someone using that board. */
+async function recordBoardVersions(world: World): Promise<void> {
+  for (const { id, version } of await db().board.findMany({ select: { id: true, version: true } })) {
+    const meeting = world.meetings.get(id)
+    if (meeting?.before?.board) meeting.before = { ...meeting.before, board: { ...meeting.before.board, version } }
+  }
+}
+
 const changePrivacy = (words: string, ...changes: Partial<SeriesPrivacy>[]) =>
   userStep(words, ['organizer'], { change: fc.constantFrom(...changes) }, async ({ world }, { change }) => {
     const saved = valued(await getEditableSeries(world.organizer, world.seriesId))
     const input = parse(seriesBody, filledIn(saved, change))
 
     world.choices = { emailInvited: true }
-    return input.ok ? editSeries(world.organizer, world.seriesId, saved.revision, input.value, world.choices) : input
+    if (!input.ok) return input
+
+    const edited = await editSeries(world.organizer, world.seriesId, saved.revision, input.value, world.choices)
+    await recordBoardVersions(world)
+    return edited
   })
 
 export const tighten = changePrivacy(

@@ -26,6 +26,7 @@ import { missingSeriesDatesOf } from './commands-create-events.ts'
 import { computePrivacyChanges } from './commands-privacy.ts'
 import type { PrivacyChange } from './rules-privacy.ts'
 import type { SeriesInput } from './schema.ts'
+import { listLaterDateIds } from './store-privacy.ts'
 import type { SeriesPlan } from './view.ts'
 
 /** How far ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes. */
@@ -107,7 +108,7 @@ export async function computeSeriesEventChanges(
   const moved = (day: string) => moves?.get(day) ?? day
   const changedSettings = findChangedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesWithSamePrefix(tx, next.title)
-  const laterIds = events.filter(({ startsAt }) => startsAt > now).map(({ id }) => id)
+  const laterIds = await listLaterDateIds(tx, series.id, now)
   const privacy = await computePrivacyChanges(tx, series, next, laterIds)
   const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved), privacy }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))

@@ -16,11 +16,23 @@ export async function listDatePrivacy(tx: Tx, ids: readonly string[]): Promise<D
      WHERE e."id" = ANY (${[...ids]}::uuid[])`
 }
 
-/** Locks the boards of a series' dates that haven't begun, so that no topic arrives while their privacy changes. */
+/**
+ * The dates of a series that haven't begun. A canceled, skipped or draft date may be postponed after its day has passed,
+ * so it counts unless it has notes.
+ */
+export async function listLaterDateIds(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
+  const dates = await tx.$queryRaw<{ id: string }[]>`
+    SELECT e."id" FROM "Event" e
+     WHERE e."seriesId" = ${seriesId}::uuid AND e."seriesDate" IS NOT NULL
+       AND (e."startsAt" > ${now}
+            OR NOT (event_is_published(e) OR EXISTS (SELECT FROM "Notes" WHERE "eventId" = e."id")))`
+  return dates.map(({ id }) => id)
+}
+
+/** Locks the boards of those dates, so that no topic arrives while their privacy changes. */
 export async function lockBoardsOfLaterDates(tx: Tx, seriesId: string, now: Date): Promise<void> {
-  await tx.$executeRaw`
-    SELECT FROM "Board" b JOIN "Event" e USING ("id")
-     WHERE e."seriesId" = ${seriesId}::uuid AND e."startsAt" > ${now} ORDER BY b."id" FOR NO KEY UPDATE OF b`
+  const ids = await listLaterDateIds(tx, seriesId, now)
+  await tx.$executeRaw`SELECT FROM "Board" WHERE "id" = ANY (${ids}::uuid[]) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
 /** The caller must hold the locks of the event and its board. */

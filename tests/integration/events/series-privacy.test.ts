@@ -170,6 +170,29 @@ describe('a change of the series', () => {
     for (const date of [skipped, canceled]) expect(await settingsOf(date)).toMatchObject(strict)
   })
 
+  it('reaches dates that did not take place on their day, since they may be postponed', async () => {
+    const series = await aSeries()
+    const [skipped, canceled, draft] = [await dateAt(0), await dateAt(1), await dateAt(2)]
+    valued(await skipSeriesDate(olga, series.id, skipped.date))
+    valued(await cancelEvent(olga, canceled.id, 'Snow.'))
+    await db().event.update({ where: { id: draft.id }, data: { status: 'draft' } })
+    await db().event.updateMany({ data: timesIn(-72) })
+
+    await edit(series, strict)
+    for (const date of [skipped, canceled, draft]) expect(await settingsOf(date)).toMatchObject(strict)
+  })
+
+  it('leaves a past date that has notes, even if it was canceled', async () => {
+    const series = await aSeries(strict)
+    const date = await dateAt(0)
+    valued(await cancelEvent(olga, date.id, 'Fire alarm.'))
+    await db().event.update({ where: { id: date.id }, data: timesIn(-72) })
+    await db().notes.create({ data: { eventId: date.id, markdown: 'Said.', tree: { type: 'root', children: [] } } })
+
+    await edit(series, open)
+    expect(await settingsOf(date)).toMatchObject(strict)
+  })
+
   it('leaves what a moderator changed, also after the series had the same value', async () => {
     const series = await aSeries()
     const date = await dateAt(0)

@@ -47,7 +47,8 @@ export async function* seriesPrivacy({ world, earlier }: Evidence): AsyncIterabl
 }
 
 async function mayFollow(event: StoredEvent, setting: Setting, given: SeriesPrivacy, series: SeriesPrivacy) {
-  if (hasStarted(event) || privacyOf(event)[setting] !== given[setting]) return false
+  const tookPlace = hasStarted(event) && (event.status === 'published' || event.notes !== null)
+  if (tookPlace || privacyOf(event)[setting] !== given[setting]) return false
 
   const loosens = series[setting] === false || series[setting] === 'guests'
   return !loosens || !(await hasTopics(event))
