@@ -82,7 +82,7 @@ export async function proposeTopicForMember(
   return done ?? refuseNoSuchBoard()
 }
 
-/** On an open board, merges a signed-in guest's participant into their account. Returns whether the board may have changed. */
+/** Until the meeting is over, merges a signed-in guest's participant into their account. Returns whether the board may have changed. */
 export async function mergeSignedInGuest(
   claim: Claim,
   who: Identity | null,

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import { db } from '#lib/db/client'
-import { look } from '#tests/season/boards'
 import type { Breach } from '#tests/season/breach'
 import { collectMail, type Mail } from '#tests/season/inbox'
 import { checkInvariants } from '#tests/season/invariants'
@@ -16,6 +15,7 @@ import { seriesPrivacy } from '#tests/season/oracles/series-privacy'
 import { shownNames } from '#tests/season/oracles/shown-names'
 import { recordViews } from '#tests/season/oracles/twins'
 import { type Reading, readEvent, readMail, readSite, readWithSeats } from '#tests/season/readings'
+import { mergeOnOpenBoard } from '#tests/season/signed-in-guests'
 import type { User } from '#tests/season/users'
 import { noteChoices, type Person, readEvents, type StoredEvent, type World } from '#tests/season/world'
 
@@ -74,8 +74,8 @@ async function mergeGuestsOfReopenedBoards(world: World): Promise<void> {
     const { unmerged } = meetingOf(world, event)
     if (unmerged.size === 0 || (await db().board.count({ where: { id: event.id, stage: 'closed' } })) > 0) continue
 
-    for (const user of world.users.filter(({ name }) => unmerged.has(name))) await look({ user, event })
-    unmerged.clear()
+    for (const user of world.users.filter(({ name }) => unmerged.has(name)))
+      if (await mergeOnOpenBoard({ world, user, event })) unmerged.delete(user.name)
   }
 }
 

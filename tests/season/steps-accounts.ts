@@ -6,6 +6,7 @@ import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { invitationTokens } from '#tests/season/inbox'
 import { isClosed, meetingOf } from '#tests/season/meetings'
+import { mergeOnOpenBoard } from '#tests/season/signed-in-guests'
 import { userStep } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
 import { withOthersLink } from '#tests/season/steps-links'
@@ -26,8 +27,8 @@ export const guestSignsIn = userStep(
     await signIn(user.account)
 
     for (const event of scene.world.events.filter(({ id }) => user.guestIds.has(id)))
-      if (isClosed(event)) meetingOf(scene.world, event).unmerged.add(user.name)
-      else await look({ ...scene, user, event })
+      if (isClosed(event) || !(await mergeOnOpenBoard({ ...scene, user, event })))
+        meetingOf(scene.world, event).unmerged.add(user.name)
     return look({ ...scene, user })
   },
 )

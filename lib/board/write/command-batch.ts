@@ -309,9 +309,9 @@ export class CommandBatch {
     return done
   }
 
-  /** A closed board merges only if `isConfirmed`: whoever signs in after a meeting may be the next user of the browser. */
+  /** After a meeting, merges only if `isConfirmed`: whoever signs in then may be the next user of the browser. */
   #claimGuest(who: Identity, claim: Claim, isConfirmed = false): void {
-    if (this.#board.stage === 'closed' && !isConfirmed) return
+    if ((this.#board.stage === 'closed' || this.#over) && !isConfirmed) return
 
     const guest = findGuestToMerge(this.#board, claim.guest, who.personId)
     if (!guest) return

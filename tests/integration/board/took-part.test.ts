@@ -196,7 +196,7 @@ it('keeps that a guest took part when they sign in', async () => {
   const { guest } = await aGuest(id)
   await startIn(-day)
   expect(await reads(ana.claim)).toBe(false)
-  accepted(await getBoard({ ...ana.claim, guest }, id))
+  accepted(await joinBoard({ ...ana.claim, guest }, id, { id: newId(), name: 'Ana', merge: true }, null))
   expect(await reads(ana.claim)).toBe(true)
 })
 

@@ -27,6 +27,7 @@ import { newId } from '#lib/ids'
 import { getOwnData } from '#lib/privacy/queries'
 import { accepted, run, watch } from '#tests/support/board'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
+import { timesIn } from '#tests/support/invited-people'
 
 // Several people use one browser, one after the other.
 
@@ -196,13 +197,17 @@ describe('a guest’s link', () => {
   })
 })
 
-it('merges a closed board’s guest into an account only after “That’s me”', async () => {
+it.each(['closed', 'left open'])('merges the guest of a board that was %s only after “That’s me”', async (board) => {
   const { boardId, ben, claim, join, me } = await aCall()
   const as = ({ sessionId }: { sessionId: string }) => ({ sessionId, guest: null })
   accepted(await run(as(ben.member), boardId, { type: 'propose', title: 'Tea' }))
   await join({})
   accepted(await run(await claim(), boardId, { type: 'propose', title: 'My burnout', anonymous: true }))
-  accepted(await run(as(await aMember('Mo', 'organizer')), boardId, { type: 'set-phase', phase: 'closed' }))
+
+  const isClosed = board === 'closed'
+  if (isClosed)
+    accepted(await run(as(await aMember('Mo', 'organizer')), boardId, { type: 'set-phase', phase: 'closed' }))
+  else await db().event.update({ where: { id: boardId }, data: timesIn(-72) })
   const download = async () => JSON.stringify(valued(await getOwnData(ben.member)))
 
   keep(await sessionCookie(ben.member.sessionId))
@@ -210,7 +215,9 @@ it('merges a closed board’s guest into an account only after “That’s me”
   const stream = await watch(await claim(), boardId)
   stream.close()
   await join({ member: true, watching: true })
-  accepted(await run(await claim(), boardId, { type: 'rate', value: 4 }))
+  accepted(
+    await run(await claim(), boardId, isClosed ? { type: 'rate', value: 4 } : { type: 'propose', title: 'Naps' }),
+  )
   expect(await download()).not.toContain('My burnout')
   expect(await getGuestNameToMerge(await claim(), boardId)).toBe('Nora')
 

@@ -23,7 +23,8 @@ function* heads(world: World, { user, event, page }: View): Broken {
   if (new Set(names).size < names.length) yield ['no one is listed twice', names]
 
   const { onBoard, unmerged } = meetingOf(world, event)
-  if (unmerged.has(user.name) && page.me) yield ['a closed board merges only after “That’s me”', page.me]
+  if (unmerged.has(user.name) && isClosed(event) && page.me)
+    yield ['a closed board merges only after “That’s me”', page.me]
   if (page.counts.people > onBoard.size) yield ['no one is counted twice', [page.counts.people, ...onBoard]]
 }
 
@@ -34,7 +35,7 @@ function* ballots(world: World, { user, event, page }: View): Broken {
     const count = cast.filter(({ topicId }) => topicId === id).length
     if (votes !== undefined && votes !== count) yield ['a topic has the votes that were cast', { title, votes, count }]
   }
-  if (!page.me) return
+  if (!page.me || meetingOf(world, event).unmerged.has(user.name)) return
 
   const own =
     user.link && isClosed(event) ? [] : cast.filter(({ by }) => by === user.name).map(({ topicId }) => topicId)

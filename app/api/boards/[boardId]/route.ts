@@ -1,6 +1,6 @@
 import { readBoard } from '#lib/board/api'
 import { clearGuestCookie, readClaim } from '#lib/board/context/guest-cookie'
-import { getBoard } from '#lib/board/queries'
+import { getBoard, getGuestNameToMerge } from '#lib/board/queries'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 
@@ -13,8 +13,11 @@ export const GET = handle(readBoard, async ({ request, params: { boardId } }) =>
   const headers = new Headers({ 'cache-control': 'no-store' })
   const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
-  // On a closed board, a member may still press “That’s me”.
-  const isMerged = board.value.me?.guest === false && board.value.stage !== 'closed'
-  if (claim.guest !== null && isMerged) headers.append('set-cookie', clearGuestCookie(boardId))
+
+  // After the meeting, a member may still press “That’s me”, which needs the guest's cookie.
+  const isMemberOnOpenBoard = board.value.me?.guest === false && board.value.stage !== 'closed'
+  const isMerged = claim.guest !== null && isMemberOnOpenBoard && (await getGuestNameToMerge(claim, boardId)) === null
+  if (isMerged) headers.append('set-cookie', clearGuestCookie(boardId))
+
   return Response.json(board.value, { headers })
 })
