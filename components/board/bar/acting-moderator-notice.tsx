@@ -3,26 +3,23 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { mayTakeOver } from '#components/board/live/people.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
+import { useModeratorIsMissed } from './use-moderator-is-missed.ts'
 
-/**
- * Names the acting moderator, or offers that role when no moderator is connected: after one minute to members with a
- * seat, and after three minutes to everyone.
- */
+/** Names the acting moderator, or offers that role when the board waits for a moderator. */
 export function ActingModeratorNotice(): ReactNode {
   const deputyId = useBoard((state) => state.view.deputyId)
   const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)
   const mine = useBoard((state) => deputyId !== null && state.me?.id === deputyId && state.me.moderator)
-  const away = useBoard((state) => state.away && state.view.stage !== 'closed')
+  const away = useModeratorIsMissed()
   const begun = useBoard((state) => state.view.stage !== 'before')
   const anybody = useBoard((state) => state.longAway)
-  const may = useBoard(
-    ({ me, viewer, longAway }) =>
-      me !== null && !me.removed && !me.moderator && (longAway || (!me.guest && viewer.going)),
-  )
+  const may = useBoard(mayTakeOver)
   if (!deputyId && !away) return null
+
   return (
     <div className={cx('board-message', away && 'stand-in')}>
       <p>

@@ -14,6 +14,7 @@ import { votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { TopicAddedNotice } from './topic-added-notice.tsx'
 import { useExpiringMessage } from './use-expiring-message.ts'
+import { useModeratorIsMissed } from './use-moderator-is-missed.ts'
 import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
 const useActingModeratorModule = createLazyModuleHook(
@@ -52,7 +53,8 @@ export function BoardMessage({ slot }: { slot: 'bar' | 'header' }): ReactNode {
 function MostImportantNotice({ isInHeader }: { isInHeader: boolean }): ReactNode {
   const addedId = useBoard(({ index, added }) => (index.topics.has(added ?? '') ? added : null))
   const hasMissed = useBoard(({ missed }) => missed.length > 0)
-  const needsModerator = useBoard(({ away, view }) => away && view.stage === 'running')
+  const isRunning = useBoard(({ view }) => view.stage === 'running')
+  const needsModerator = useModeratorIsMissed() && isRunning
   const undoable = useRecentUndoableAct()
   const controls = useRunControls()
   const acting = useActingModeratorModule()

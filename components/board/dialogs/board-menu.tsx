@@ -13,6 +13,7 @@ import {
   SlidersHorizontal,
   Timer,
   TimerOff,
+  UserCog,
 } from 'lucide'
 import type { ReactNode } from 'react'
 import { JoinCallButton } from '#components/board/call/join-call-button.tsx'
@@ -20,7 +21,7 @@ import { usePopOut } from '#components/board/call/pop-out-provider.tsx'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isModerator, takesPart } from '#components/board/live/people.ts'
+import { isModerator, mayTakeOver, takesPart } from '#components/board/live/people.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
@@ -63,6 +64,7 @@ function MeetingItems(): ReactNode {
   const { callUrl, mode } = useBoardEvent()
   const popOut = usePopOut()
   const mayPopOut = useBoard((state) => state.underway && takesPart(state)) && (mode === 'online' || mode === 'hybrid')
+  const offersTakeOver = useBoard(mayTakeOver)
   return (
     <div className="menu-items">
       <DialogItem icon={Share} dialog={{ kind: 'share' }}>
@@ -77,6 +79,11 @@ function MeetingItems(): ReactNode {
       <DialogItem icon={Bell} dialog={{ kind: 'alerts' }}>
         {t('Sounds and alerts')}
       </DialogItem>
+      {offersTakeOver ? (
+        <CommandItem icon={UserCog} aria-label={t('Take over as moderator')} command={{ type: 'take-over' }}>
+          {t('Take over')}
+        </CommandItem>
+      ) : null}
     </div>
   )
 }

@@ -42,3 +42,10 @@ export function votingProgressOf({ view, present, inRoom }: Pick<BoardState, 'vi
 } {
   return { done: view.done, people: Math.max(inRoom, present, view.done, 1) }
 }
+
+/** Without a moderator, members with a seat may take over after one minute, and everyone after three. */
+export function mayTakeOver({ view, me, viewer, away, longAway }: BoardState): boolean {
+  if (!away || view.stage === 'closed' || !me || me.removed || me.moderator) return false
+
+  return longAway || (!me.guest && viewer.going)
+}

@@ -21,6 +21,7 @@ import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './event-stream-connection.ts'
+import { lastTimerEndOf } from './last-timer-end.ts'
 import { isMeetingUnderway } from './meeting-time.ts'
 import { boardPlace } from './places.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
@@ -298,13 +299,14 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       if (hasSameCounts && away === state.away && longAway === state.longAway && meeting === state.meeting) return
 
       const hasModeratorLeft = away && !state.away && state.view.stage === 'running'
+      const isTimerRunning = lastTimerEndOf(state.view) > now()
       setState({
         present,
         inRoom,
         away,
         longAway,
         meeting,
-        ...(hasModeratorLeft && { news: announcement(t('The moderator has stepped away.')) }),
+        ...(hasModeratorLeft && !isTimerRunning && { news: announcement(t('The moderator has stepped away.')) }),
       })
     },
     /** Recomputes and returns whether the meeting is underway, which depends on the time as well as on the board. */

@@ -118,7 +118,7 @@ it('announces that votes were reset, if there were any, but not earlier resets',
 })
 
 it('tells new moderators, and no one else, that they moderate; announces once that no moderator is there', () => {
-  const tea = discussingTea()
+  const tea = act(discussingTea(), by('mo'), { type: 'pause-timebox' })
   const me = privateViewOfParticipant(tea, 'bo', false)
   const store = createBoardStore(
     { view: viewBoard(tea, 'participant'), me, present: 1 },
