@@ -25,6 +25,7 @@ import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-c
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
 import { useLinkTarget } from '#components/board/topics/use-link-target.ts'
+import { useScrollToAddedTopic } from '#components/board/topics/use-scroll-to-added-topic.ts'
 import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import type { Earlier } from '#lib/board/view/topic-origin'
@@ -136,6 +137,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
 /** A component of its own, so that what these hooks watch doesn't render the whole board again. */
 function BoardEffects({ idea }: { idea: string }): ReactNode {
   useScrollToTop(useBoard(layoutOf))
+  useScrollToAddedTopic()
   useResumedSignIn()
   useShortcuts()
   useLinkTarget(idea)

@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Link } from '#components/ui/link.tsx'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
-export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
+export type DisplayedTopic = { id: string; title: string; position: number; votes?: number; mine: boolean }
 
 type Props = {
   slug: string
@@ -20,8 +21,8 @@ type Props = {
 export function TopicStickyNotes({ slug, isOver, topics, waiting }: Props): ReactNode {
   return (
     <ol className="topic-notes">
-      {topics.map(({ id, title, votes, mine }) => (
-        <StickyNote key={id} as="li" seed={id}>
+      {topics.map(({ id, title, position, votes, mine }) => (
+        <StickyNote key={id} as="li" seed={colorSeedOf({ position })}>
           <NoteBody href={isOver ? null : paths.boardTopic(slug, id)}>
             <p dir={directionOf(title)}>{title}</p>
             {votes ? (

@@ -7,7 +7,7 @@ export function paleColorStyle(seed: string): CSSProperties {
   return { '--paper': `var(--pale-${hash % 6})` } as CSSProperties
 }
 
-/** The seed of a topic's color. Topics that were proposed one after another get different colors. */
+/** The seed of a topic's color, on every page. Topics that were proposed one after another get different colors. */
 export function colorSeedOf({ position }: { position: number }): string {
   return String((position + 5) % 6)
 }

@@ -32,7 +32,7 @@ export type { BoardPage } from '#lib/board/view/schemas'
 
 /**
  * Returns a board as this viewer sees it. First creates the board if it is missing, runs timers that are due, and
- * merges the viewer's guest participant into their member one if they have signed in since, unless the board is closed.
+ * merges the viewer's guest participant into their member one if they have signed in since, unless the meeting is over.
  */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
@@ -84,7 +84,7 @@ export async function getSeatOnBoard(claim: Claim, boardId: Id): Promise<BoardSe
   return { name, state: seatNeedsSignIn(board, here, seat) ? 'needs-sign-in' : 'named' }
 }
 
-/** The name of the guest who joined in a member's browser, and whom the closed board has not merged. Otherwise null. */
+/** The name of the guest who joined in a member's browser, and whom the board has not merged. Otherwise null. */
 export async function getGuestNameToMerge({ sessionId, guest }: Claim, boardId: Id): Promise<string | null> {
   if (!sessionId || !guest) return null
 
@@ -105,7 +105,7 @@ export type OpenTopics = {
   live: boolean
   proposing: boolean
   voting: boolean
-  topics: { id: Id; title: string; votes?: number; mine: boolean }[]
+  topics: { id: Id; title: string; position: number; votes?: number; mine: boolean }[]
   /** Number of topics that others may not read yet. */
   secret: number
 }
@@ -131,9 +131,10 @@ export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise
     topics: topics
       .filter((topic) => !topic.hidden && !topic.secret && !board.topics.get(topic.id)?.takenBack)
       .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
-      .map(({ id, title, votes }) => ({
+      .map(({ id, title, position, votes }) => ({
         id,
         title,
+        position,
         ...(votes !== undefined && { votes }),
         mine: ballot?.has(id) === true,
       })),

@@ -38,8 +38,9 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
   await phone.getByRole('dialog').getByLabel('What should we talk about?').fill('Far below')
   await phone.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
   await expect(phone.locator('.topic-added')).toBeInViewport()
-  await phone.getByRole('button', { name: 'See it' }).click()
   await expect(phone.getByRole('heading', { name: 'Far below' })).toBeInViewport()
+  await phone.getByRole('button', { name: 'See it' }).click()
+  await expect(phone.getByRole('heading', { name: 'Far below' })).toBeFocused()
   await expect(phone.getByRole('button', { name: 'See it' })).toBeHidden()
 
   await command({ type: 'set-phase', phase: 'discussing' })

@@ -29,7 +29,7 @@ it.each([
 })
 
 it('links each sticky note to the board until the event is over', () => {
-  const topics = [{ id: 'a', title: 'Queues', mine: false }]
+  const topics = [{ id: 'a', title: 'Queues', position: 1, mine: false }]
   const props = { slug: 'may', board: { ...board, topics, secret: 0 }, waiting: [{ id: 'b', title: 'Locks' }] }
 
   expect(linksIn(createElement(TopicsSoFar, { ...props, past: false }))).toEqual([

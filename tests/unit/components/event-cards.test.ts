@@ -78,7 +78,8 @@ it('fills free places with topics of earlier events, while the board takes them'
   const open: TopicsView = { stage: 'before', live: false, proposing: true, voting: true, secret: 0, topics: [] }
   const shown = (board: TopicsView | null, past = false) =>
     text(createElement(TopicsSoFar, { board, slug: 'chat', past, waiting, most: 3 }))
-  const topics = (...titles: string[]) => titles.map((title) => ({ id: title, title, votes: 0, mine: false }))
+  const topics = (...titles: string[]) =>
+    titles.map((title, position) => ({ id: title, title, position, votes: 0, mine: false }))
   expect(shown(null)).toMatch(/ClocksFrom an earlier event.*Queues.*Locks.*Propose a topic/)
   expect(shown(null)).not.toContain('No topics yet')
   expect(shown({ ...open, secret: 2 })).toMatch(/Clocks.*2 topics so far/)
