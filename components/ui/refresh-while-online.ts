@@ -28,6 +28,11 @@ export function refreshWhileOnline(
   }
 }
 
+/** Whether any page can be refreshed: also an outsider's, and one that redirects by now. */
+export async function siteAnswers(): Promise<boolean> {
+  return (await pageAnswers()) || serverAnswers()
+}
+
 async function serverAnswers(): Promise<boolean> {
   try {
     const response = await fetch(paths.api.time(), { cache: 'no-store' })

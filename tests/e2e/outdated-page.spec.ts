@@ -11,10 +11,8 @@ test('a restored RSVP page shows that the seat was given up since', async ({ pag
   await expectSeatSaved(page)
   await actByLink(request, link, 'cancel')
 
-  // Playwright turns the back/forward cache off, so send its event, until the page's scripts listen.
-  await page.evaluate(() =>
-    setInterval(() => dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })), 500),
-  )
+  // Playwright turns the back/forward cache off, so send its event.
+  await page.evaluate(() => dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })))
   await expect(page.getByText('You canceled your RSVP')).toBeVisible()
 })
 

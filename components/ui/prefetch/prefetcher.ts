@@ -1,7 +1,7 @@
 import { PrefetchedPages } from './prefetched-pages.ts'
 import { mayPrefetch } from './rules.ts'
 import { savesData } from './saves-data.ts'
-import { watchOwnChanges } from './watch-own-changes.ts'
+import { type OnChange, watchOwnChanges } from './watch-own-changes.ts'
 
 /** A link that is reached sooner than this after another one is fetched only if the user stays on it that long. */
 const passingMs = 150
@@ -12,8 +12,11 @@ export class Prefetcher {
   #lastLink = { href: '', at: -Infinity }
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  /** Lets the router use what is fetched ahead, until this browser sends a change. Returns a function that stops it. */
-  start(): () => void {
+  /**
+   * Lets the router use what is fetched ahead, until this browser sends a change, of which `onChange` hears too. Returns
+   * a function that stops it.
+   */
+  start(onChange?: OnChange): () => void {
     const pages = new PrefetchedPages()
     const plainFetch = window.fetch.bind(window)
     this.#fetchPage = (url) => pages.add(url, plainFetch)
@@ -24,7 +27,10 @@ export class Prefetcher {
 
       return prefetched.then((answer) => answer ?? plainFetch(input, init))
     }
-    const stopWatching = watchOwnChanges(() => pages.discardAll())
+    const stopWatching = watchOwnChanges((request) => {
+      pages.discardAll()
+      onChange?.(request)
+    })
 
     return () => {
       stopWatching()

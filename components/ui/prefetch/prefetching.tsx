@@ -1,14 +1,21 @@
 'use client'
 
 import { type ReactNode, useEffect } from 'react'
+import { useRefreshOnReturn } from '#components/ui/history/use-refresh-on-return.ts'
 import { Prefetcher } from './prefetcher.ts'
+import { watchOwnChanges } from './watch-own-changes.ts'
 
 export const prefetcher = new Prefetcher()
 
-/** Lets links fetch their pages ahead. The root layout has it once. */
+/** Lets links fetch their pages ahead, and keeps Back from showing an outdated page. The root layout has it once. */
 export function Prefetching(): ReactNode {
+  const onChange = useRefreshOnReturn()
+
   // In development, each hover would have a page compiled.
-  useEffect(() => (process.env.NODE_ENV === 'development' ? undefined : prefetcher.start()), [])
+  useEffect(
+    () => (process.env.NODE_ENV === 'development' ? watchOwnChanges(onChange) : prefetcher.start(onChange)),
+    [onChange],
+  )
 
   return null
 }

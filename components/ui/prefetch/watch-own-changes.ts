@@ -1,17 +1,20 @@
+/** `request` is given if this tab has just sent it. */
+export type OnChange = (request?: Promise<unknown>) => void
+
 /**
  * Calls `onChange` when this browser sends a change, in any tab, and when that request ends.
  * It wraps `fetch`, which server actions use too, so that no feature has to report its changes. Returns a function that
  * stops watching.
  */
-export function watchOwnChanges(onChange: () => void): () => void {
+export function watchOwnChanges(onChange: OnChange): () => void {
   let isWatching = true
   const otherTabs = openChannel()
-  otherTabs?.addEventListener('message', onChange)
+  otherTabs?.addEventListener('message', () => onChange())
 
-  function report(): void {
+  function report(request?: Promise<unknown>): void {
     if (!isWatching) return
 
-    onChange()
+    onChange(request)
     otherTabs?.postMessage(null)
   }
 
@@ -25,8 +28,9 @@ export function watchOwnChanges(onChange: () => void): () => void {
     const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
     if (['GET', 'HEAD'].includes(method.toUpperCase())) return plainFetch(input, init)
 
-    report()
-    return plainFetch(input, init).finally(report)
+    const request = plainFetch(input, init).finally(report)
+    report(request)
+    return request
   }
   window.addEventListener('submit', reportPostedForm, true)
 

@@ -10,7 +10,6 @@ import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/l
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { ReloadWhenRestored } from '#components/layout/reload-when-restored.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#lib/events/pages/queries'
@@ -48,7 +47,6 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
 
   return (
     <Page width="narrow">
-      <ReloadWhenRestored />
       <RsvpHeader kicker={t('Your RSVP')} event={event} eventPath={link.eventPath}>
         <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
         {confirmed ? null : <LocationRow event={event} map={false} />}
