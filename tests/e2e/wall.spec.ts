@@ -92,13 +92,14 @@ const longestTableName = 'Window Seats Near Meeting Room'
 function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> {
   const longest = Array.from({ length: 21 }, (_, at) => longestTitles[(at + 1) % 3] ?? '')
   const [usual, long] = [room.collecting(), room.collecting(longest, { votesHidden: false })]
-  const [talking, talkingLong] = [room.discussing(room.voting(usual)), room.discussing(room.voting(long))]
+  const talking = room.raised(room.discussing(room.voting(usual)), 2)
+  const talkingLong = room.raised(room.discussing(room.voting(long)), 12)
   const many: ThumbValue[] = [...Array(8).fill('up'), 'sideways', 'down', 'down']
   const longNote = 'Write down why, not only what, and read it again in a year. '.repeat(9).slice(0, 500).trim()
   const tables = (board: Board, count: number) => {
     // Table 1 talks, 2 votes, 3 has a result, 4 needs a decision, and of five or more the last is idle.
     const running = room.discussing(room.split(board, count), count < 5 ? count : count - 1)
-    const voting = room.thumbs(running, ['up'], 2)
+    const voting = room.thumbs(room.raised(running, 4), ['up'], 2)
     if (count < 3) return voting
     const decided = room.counted(room.thumbs(voting, Array(Math.floor(17 / count)).fill('up'), 3), 3)
     return count < 5 ? decided : room.counted(room.thumbs(decided, [], 4), 4)
@@ -129,6 +130,8 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     result: room.counted(room.thumbs(talking, many)),
     'too few': room.counted(room.thumbs(talkingLong, ['up'])),
     closed: room.closed(tables(usual, 12)),
+    'closed, nothing discussed': room.closed(usual),
+    'closed, longest topics': room.closed(pile(talkingLong)),
     takeaways: room.closed(room.noted(talking, ['Rehearse it', 'Tell support first']), roomTopics.slice(3)),
     'report-out': room.closed(room.noted(named(tables(usual, 3)), ['Rehearse it', 'It does not', longNote]), [
       'Ask early',
@@ -329,8 +332,7 @@ test('a real wall follows a split, and shows private takeaways only to a moderat
   wall.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text()))
   const hasTiles = async () => (await Promise.all(scripts)).some((text) => text.includes('wall-tiles'))
   await Promise.all([wall.goto(`${address}?table=3`), page.goto(`${address}?table=2`)])
-  const hint = /The notes are private.*sign in here as a moderator/
-  await expect(wall.getByText(hint)).toBeVisible()
+  await expect(wall.locator('.connection.on')).toBeVisible()
   await expect(wall.locator('.not-started')).toHaveCount(0)
   expect(await wall.evaluate(misfits)).toEqual([])
   expect(await hasTiles()).toBe(false)
@@ -350,8 +352,8 @@ test('a real wall follows a split, and shows private takeaways only to a moderat
   await moderate({ type: 'set-phase', phase: 'closed' })
   await moderate({ type: 'set-takeaway', text: 'Ask early' })
   await expect(page.getByRole('listitem')).toHaveText(['Ask early', 'Table 2 ClocksUse two clocks'])
-  await expect(page.getByText(hint)).toBeHidden()
-  await expect(wall.getByText(hint)).toBeVisible()
+  await expect(wall.locator('.wall-closed .sticky-note')).toHaveText([/^ClocksTable 2/])
+  await expect(wall.locator('.wall')).not.toContainText(/sign in/i)
   await expect(wall.getByText('Ask early')).toBeHidden()
   expect(await wall.evaluate(misfits)).toEqual([])
   for (const one of [wall, plain]) await one.context().close()

@@ -62,6 +62,13 @@ export function wallBoards(now = noon) {
       ),
     )
 
+  /** The first guests raise their hands, if their table has a topic. */
+  const raised = (board: Board, count: number) =>
+    guests.slice(0, count).reduce((next, { id }, at) => {
+      const topicId = tableStateOf(board, (at % board.tableCount) + 1).current?.topicId
+      return topicId ? act(next, by(id), { type: 'raise-hand', topicId, participantId: id }, now) : next
+    }, board)
+
   /** Opens a table's thumb vote, in which its first guests vote. */
   function thumbs(board: Board, values: ThumbValue[], table = 1): Board {
     const timeboxId = tableStateOf(board, table).current?.timebox.id ?? ''
@@ -100,5 +107,5 @@ export function wallBoards(now = noon) {
       moderate(board, { type: 'set-phase', phase: 'closed' }),
     )
 
-  return { moderate, collecting, voting, split, discussing, thumbs, counted, noted, closed }
+  return { moderate, collecting, voting, split, discussing, raised, thumbs, counted, noted, closed }
 }

@@ -101,12 +101,14 @@ function ShareRow({ icon, title, hint, children }: RowProps): ReactNode {
 function WallRow(): ReactNode {
   const { slug, showPracticeWall } = useBoardEvent()
   const { store } = useBoardLive()
+  const needsSignIn = useBoard((state) => isModerator(state) && state.view.settings.notesHidden) && !showPracticeWall
+  const hints = [
+    t('Share that tab. This one shows your votes and what’s hidden.'),
+    needsSignIn && t('To show private takeaways on another computer, sign in there as a moderator.'),
+  ]
+
   return (
-    <ShareRow
-      icon={MonitorUp}
-      title={t('Screen for the call or the projector')}
-      hint={t('Share that tab. This one shows your votes and what’s hidden.')}
-    >
+    <ShareRow icon={MonitorUp} title={t('Screen for the call or the projector')} hint={hints.filter(Boolean).join(' ')}>
       {showPracticeWall ? (
         <Button onClick={() => void showPracticeWall().catch(() => store.refuse('share', openFailedRefusal()))}>
           {t('Show the big screen')}

@@ -1,6 +1,6 @@
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { topicMinutesText } from '#components/ui/topic-time-ring.tsx'
+import { topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { type Id, votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 

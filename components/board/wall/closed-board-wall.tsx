@@ -3,16 +3,17 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
+import { cx } from '#components/ui/cx.ts'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { FittedPages } from './auto-fit-pages.tsx'
-import { DiscussedTopicsChart } from './discussed-topics-chart.tsx'
+import { DiscussedTopics } from './discussed-topics.tsx'
 import { useIsOnline } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
-import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
+import { useBoardViewWithNotes } from './takeaways.tsx'
 import { discussedTopicsOf } from './topic-columns.tsx'
 import { usePaging } from './use-paging.ts'
 
@@ -39,7 +40,7 @@ function reportOutCardsOf(view: BoardView, table: number): TakeawayCard[] {
 }
 
 type Props = {
-  event: { startsAt: string; endsAt: string; next?: { when: string } | null }
+  event: { next?: { when: string } | null }
   wasHeld: boolean
   join: ReactNode
 }
@@ -50,9 +51,9 @@ type Props = {
  */
 export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
   const publicView = useBoard(({ view }) => view)
-  const notes = useBoardViewWithNotes()
-  const view = notes ?? publicView
-  const tables = [...new Set(discussedTopicsOf(view).flatMap(({ table }) => table ?? []))].sort((a, b) => a - b)
+  const view = useBoardViewWithNotes() ?? publicView
+  const discussed = discussedTopicsOf(view)
+  const tables = [...new Set(discussed.flatMap(({ table }) => table ?? []))].sort((a, b) => a - b)
   const paging = usePaging(tables)
   const { slide: table } = paging
   const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
@@ -72,13 +73,13 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
     </div>
   )
   return (
-    <div className="wall-body wall-closed">
+    <div className={cx('wall-body wall-closed', cards.length + discussed.length === 0 && 'empty')}>
       <FittedPages key={table} paging={paging} heading={heading} className={table ? 'wall-notes report' : 'wall-notes'}>
         {cards.length > 0 ? (
           <TakeawayCards cards={cards} view={view} />
-        ) : notes ? (
-          <DiscussedTopicsChart event={event} />
-        ) : null}
+        ) : (
+          <DiscussedTopics topics={discussed} view={view} />
+        )}
       </FittedPages>
       <div className="wall-side">
         {event.next && wasHeld ? (
@@ -87,7 +88,6 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
             <p className="heading">{event.next.when}</p>
           </section>
         ) : null}
-        {notes?.notesWithheld ? <PrivateNotesHint /> : null}
         {join}
       </div>
       <KeysHint paging={paging} oneAtATime={tables.length > 0 ? 'table' : null} />

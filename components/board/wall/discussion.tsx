@@ -11,7 +11,8 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { EmptyCup } from '#components/ui/timer-cup.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { t } from '#lib/translation/t'
-import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
+import { RaisedHands } from './raised-hands.tsx'
+import { LatestTakeaways, latestTakeaways, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
 import { ColumnHeading, DiscussedColumn, ToDiscussColumn } from './topic-columns.tsx'
@@ -44,8 +45,8 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
             <div className="wall-cup">
               <TopicTimer current={current} />
             </div>
-            <p className="wall-word">
-              {hands > 0 ? t('{count, plural, one {# hand} other {# hands}} raised.', { count: hands }) : null}
+            <p className="wall-topic-hands">
+              <RaisedHands count={hands} />
             </p>
           </>
         ) : (
@@ -55,7 +56,6 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
       <div className="wall-side">
         <DiscussedColumn compact={takeaways.length > 0} />
         <LatestTakeaways takeaways={takeaways} />
-        {notes?.notesWithheld ? <PrivateNotesHint /> : null}
       </div>
     </div>
   )

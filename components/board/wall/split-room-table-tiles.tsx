@@ -15,6 +15,7 @@ import type { RoundView } from '#lib/board/view/view'
 import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
+import { RaisedHands } from './raised-hands.tsx'
 import { ColumnHeading, discussedTopicsOf } from './topic-columns.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
@@ -49,7 +50,7 @@ export default function TableTiles({ join }: { join: ReactNode }): ReactNode {
 }
 
 function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode {
-  const { number, people, current } = table
+  const { number, people, current, hands } = table
   const title = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.title)
   const label = useBoard(({ view }) => tableLabelOf(view, number))
   const round = table.round?.id === current?.roundId ? table.round : null
@@ -57,7 +58,11 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
     <li className={cx('wall-tile', round && 'voting', !current && 'idle')}>
       <div className="wall-tile-head">
         <h2 className={cx(label.length > maxShortLabel && 'long')}>{label}</h2>
-        <p>{t('{count, plural, one {# person} other {# people}}', { count: people })}</p>
+        {hands > 0 ? (
+          <RaisedHands count={hands} compact />
+        ) : (
+          <p>{t('{count, plural, one {# person} other {# people}}', { count: people })}</p>
+        )}
       </div>
       <AutoFitPages className="wall-tile-topic">
         <p dir={directionOf(title ?? '')} className="heading text-wrap">

@@ -65,14 +65,3 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
     </AutoFitPages>
   )
 }
-
-/** Explains that the projector shows no takeaways because the notes are private, and how to show them. */
-export function PrivateNotesHint(): ReactNode {
-  return (
-    <p className="wall-hint">
-      {t(
-        'The notes are private, so this screen shows no takeaways. To show them, sign in here as a moderator and reload.',
-      )}
-    </p>
-  )
-}

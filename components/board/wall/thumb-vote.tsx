@@ -19,18 +19,23 @@ import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { useIsOnline } from './how-to-join.tsx'
+import { RaisedHands } from './raised-hands.tsx'
 
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
   const result = useBoard(({ view }) => (round.open || realThumbs ? null : thumbVoteResultText(round, view)))
   const prompt = useBoard(({ view }) => thumbVotePrompt(view))
   const rule = useBoard(({ view }) => thumbVoteRuleText(view))
+  const hands = useBoard(({ view }) => view.counts.hands)
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
-      <AutoFitPages className="wall-vote-topic">
-        <p dir={directionOf(title)}>{title}</p>
-      </AutoFitPages>
+      <div className="wall-vote-head">
+        <AutoFitPages className="wall-vote-topic">
+          <p dir={directionOf(title)}>{title}</p>
+        </AutoFitPages>
+        <RaisedHands count={hands} />
+      </div>
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
         {result ?? t('Another sip?')}
       </h2>

@@ -124,3 +124,15 @@ it('ends with the closing round, then the takeaways by table', async () => {
     `Ask early Table 1 ${roomTopics[0]} Rehearse it Table 2 ${roomTopics[1]} It does not Get the notes`,
   )
 })
+
+it('counts the raised hands of each table, also during its thumb vote', async () => {
+  const raised = room.thumbs(room.raised(threeTables, 4), [], 2)
+  const tiles = (await wall(raised)).split('<li class="wall-tile').slice(1)
+
+  expect(tiles.map((tile) => tile.match(/\d+ hands? raised/)?.[0])).toEqual([
+    '2 hands raised',
+    '1 hand raised',
+    undefined,
+  ])
+  expect(wordsOf(await wall(raised, 2))).toContain('1 hand raised.')
+})

@@ -206,6 +206,22 @@ it('counts raised hands, without names', () => {
   expect(wall(raised)).not.toContain('Ana')
 })
 
+it('counts raised hands during a thumb vote too', () => {
+  const raised = room.raised(room.discussing(room.collecting()), 2)
+  expect(wordsOf(wall(room.thumbs(raised, [])))).toContain('2 hands raised.')
+})
+
+it('ends with the discussed topics if the notes are private, but with no hidden one', () => {
+  const first = room.discussing(room.collecting(['Rude', 'Queues', 'Not reached'], { notesHidden: true }))
+  const second = room.moderate(
+    first,
+    { type: 'finish-topic' },
+    { type: 'hide', what: 'topic', targetId: 'topic-0' },
+    { type: 'start-topic', topicId: 'topic-1' },
+  )
+  expect(wordsOf(wall(room.closed(second, ['Ask early'])))).toContain('on your phone. Queues &lt; 1 min Get the notes')
+})
+
 it('shows the two latest takeaways and decisions, but none that is hidden', () => {
   const kinds = ['takeaway', 'decision', 'takeaway', 'note', 'takeaway'] as const
   const noted = kinds.reduce(
@@ -238,7 +254,7 @@ it('asks for the closing round and leads with its takeaways, without hidden ones
 
 it('shows where the hour went until there is a takeaway, and stops asking once the closing round is over', () => {
   const closed = room.closed(room.discussing(room.collecting()))
-  expect(wordsOf(wall(closed))).toContain(`Add your takeaway on your phone. 1 minute &lt; 1 min ${roomTopics[0]}`)
+  expect(wordsOf(wall(closed))).toContain(`Add your takeaway on your phone. ${roomTopics[0]} &lt; 1 min`)
   expect(wall({ ...closed, closedAt: noon - minutes(25 * 60) })).not.toContain('Add your takeaway')
 })
 
