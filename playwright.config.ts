@@ -24,7 +24,7 @@ const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 /** The main paths, which `npm test` runs. `npm run test:slow` runs the other files. */
 const main = ['rsvp', 'first-hour', 'loop', 'search', 'sign-in']
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
-const alone = ['loop', 'mentions', 'topics-bring-people']
+const alone = ['mentions', 'short-timeboxes', 'topics-bring-people']
 /** This reads the log of the whole run, in both tiers. Each tier needs a test that signs in by code, to give it one to look for. */
 const last = 'log'
 

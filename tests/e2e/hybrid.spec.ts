@@ -136,7 +136,7 @@ async function leaveCall() {
 
 async function runDoor() {
   const { phone } = mia
-  await phone.goto(`/organize/events/${event.id}/check-in`)
+  await phone.goto(`/organize/events/${event.id}/door`)
   await expectToSee(phone, '2 of 3 in the room')
   const rows = phone.getByRole('main').getByRole('listitem').locator('bdi')
   await expect(rows).toHaveText(['Ana', 'Lena', 'Sam', 'Will', 'Ben', 'Noor', 'Wanda'])
@@ -149,6 +149,7 @@ async function runDoor() {
   const walkIn = { name: 'Wim' }
   await post(phone.request, organizerApi('walk-ins'), { id: newId(), ...walkIn })
   tally.withoutBoard.add(walkIn)
+  tally.seats.add(walkIn)
   await expectTotal()
 }
 
