@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { t } from '#lib/translation/t'
+import { baseVersionFields } from './base-version-fields.ts'
 import { buttonClass } from './button-class.ts'
 import {
   autosavedEvent,
@@ -17,9 +18,6 @@ import { Notice } from './notice.tsx'
 import { tRich } from './t-rich.ts'
 
 type Values = Record<string, string>
-
-/** The hidden fields that identify the saved version on which the changes are based. */
-const baseVersionFields = ['revision', 'seen', 'opened']
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
 function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] {

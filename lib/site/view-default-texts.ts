@@ -1,13 +1,14 @@
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
+const aboutTextWith = (opening: string) =>
+  `${opening}\n\n${t('You don’t have to be an expert, and you don’t have to speak.')}`
+
 /** The default texts of a new community, in Markdown. */
 export const defaultSiteTexts = perLanguage(() => ({
-  about: [
+  about: aboutTextWith(
     t('We meet to talk about what’s on our minds. There’s no agenda: you bring the topics, and the room chooses.'),
-    '',
-    t('You don’t have to be an expert, and you don’t have to speak.'),
-  ].join('\n'),
+  ),
   format: [
     t('We use the [Lean Coffee](https://leancoffee.org/) format. No one prepares an agenda. The room makes one.'),
     '',
@@ -25,3 +26,18 @@ export const defaultSiteTexts = perLanguage(() => ({
   privacy: '',
   imprint: '',
 }))
+
+/** The wordings that a stored text has if no one has edited it. Sites from 0.7.0 or earlier began with another About. */
+export function uneditedWordingsOf(key: keyof ReturnType<typeof defaultSiteTexts>): string[] {
+  const current = defaultSiteTexts()[key]
+  if (key !== 'about') return [current]
+
+  return [
+    current,
+    aboutTextWith(
+      t(
+        'We meet to talk about what’s on our minds. There’s no agenda, and there are no talks: you bring the topics, and the room chooses.',
+      ),
+    ),
+  ]
+}

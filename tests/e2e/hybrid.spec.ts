@@ -96,6 +96,7 @@ async function joinOnlineInstead() {
   await keepScreen(phone, 'hybrid 01 guest waits for a chair')
   await tap(phone, 'Join online instead')
   await expectInSight(button(phone, guestWords.join))
+  await expectToSee(phone, 'Your online seat is saved.')
   await expectToRead(phone, /#1/)
   await keepScreen(phone, 'hybrid 02 guest has a seat online')
   tally.seats.add(wanda)
@@ -168,7 +169,7 @@ async function raiseHand() {
   await ana.send({ type: 'add-line', topicId, kind: 'note', text: note })
   await expectToRead(wanda.phone, note)
 
-  await expectInSight(mia.phone.getByRole('region', { name: 'Speaking' }).getByText('On the call'))
+  await expectInSight(mia.phone.getByRole('region', { name: 'Speaking' }).getByRole('img', { name: 'On the call' }))
   await keepScreen(mia.phone, 'hybrid 05 moderator sees a caller’s hand')
   await expectToSee(wall, /1 hand/)
   await expect(wall.locator('body')).not.toContainText(/sign in|Wanda|Tuesday morning/i, { useInnerText: true })

@@ -1,9 +1,8 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { aMeeting, postponeMeeting } from '#tests/support/dump'
 import { awaitConfirmLink, awaitSeatMail, confirmSeat, saveSeat, saveSeatButton } from '#tests/support/guest'
-import { rowsOf } from '#tests/support/rows'
 import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
 
 const joinOnline = (page: Page) => page.getByRole('button', { name: 'Join online instead' })
@@ -100,6 +99,5 @@ test('a guest who waits for the room gets from the board to the call, on a phone
   await expect(page.getByText('you’re #1 on the waitlist to join in person')).toBeVisible()
 
   // A live event would lead the home page of other tests.
-  const end = `UPDATE "Event" SET "startsAt" = now() - interval '3 hours', "endsAt" = now() - interval '2 hours' WHERE id = $1`
-  await rowsOf(await siteDatabase(), end, [id])
+  await postponeMeeting(id)
 })

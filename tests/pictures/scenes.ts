@@ -119,7 +119,7 @@ export async function aBoard(db: Client, boardId: string, scene: Scene): Promise
   await insert(db, 'Board', { id: boardId, stage, phase, ...may, ...rules, ...at })
   const participants = people.map((name) => ({ id: randomUUID(), name }))
   for (const one of participants)
-    await insert(db, 'Participant', { boardId, ...one, joinedAt: ago(19), seenAt: ago(1) })
+    await insert(db, 'Participant', { boardId, ...one, joinedAt: ago(19), seenAt: ago(1), attended: true })
   const author = (n: number) => participants[n % participants.length]?.id
   const ids = topics.map(() => randomUUID())
   const done = phase === 'closed' ? topics.length - 1 : phase === 'discussing' ? 2 : 0

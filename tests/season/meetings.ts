@@ -166,9 +166,10 @@ export function recordMeetings(world: World): void {
 
 /** How many came by the season's own record, counted as “Attendance” in docs/events.md says. Null if there is no count. */
 export function countHeads(world: World, event: StoredEvent): number | null {
-  const meeting = meetingOf(world, event)
-  const { active, checkedIn, walkIns } = meeting
-  const members = world.users.flatMap(({ name, account }) => (account && tookPart(meeting, name) ? account : []))
+  const { active, checkedIn, walkIns, unmerged } = meetingOf(world, event)
+  // Until “That’s me”, the board knows someone who has signed in only by their typed name.
+  const isKnown = (name: string) => checkedIn.has(name) || (active.has(name) && !unmerged.has(name))
+  const members = world.users.flatMap(({ name, account }) => (account && isKnown(name) ? account : []))
   const arrived = members.filter(({ name }) => checkedIn.has(name))
   const hasDoor = walkIns > 0 || arrived.some(({ name }) => checkedIn.get(name) === 'door')
   // Undo changes the people on paper too, so they are read from the board.

@@ -59,7 +59,15 @@ const beforeMeeting = inOrder(
   fc.oneof(accounts.useForwarded, links.acceptOnLaptop),
   mostly(inOrder(links.openTopics, maybe(links.proposeWithSeat), links.voteOnBoth)),
   maybe(fc.oneof(links.openOthersTopics, stranger.takesSeat)),
-  rarely(inOrder(board.startVotingEarly, board.vote, rarely(inOrder(board.discussEarly, board.listenOnBoard)), board.strangerJoins, board.note)),
+  rarely(
+    inOrder(
+      board.startVotingEarly,
+      board.vote,
+      rarely(inOrder(board.discussEarly, board.listenOnBoard)),
+      board.strangerJoins,
+      board.note,
+    ),
+  ),
 )
 
 /** The minutes between the opening of Join and the start. */

@@ -58,7 +58,7 @@ type StoredBoard = {
   closedAt: Date | null
   deputyId: string | null
   paperVoters: number
-  participants: { id: string; personId: string | null; hidden: boolean }[]
+  participants: { id: string; personId: string | null; hidden: boolean; joinedAt: string }[]
   texts: { id: string; text: string; hidden: boolean }[]
 }
 
@@ -125,7 +125,8 @@ export async function readEvents(): Promise<StoredEvent[]> {
              (SELECT to_json(b) FROM (
                SELECT "version", "admission", "stage", "phase", "closedAt", "deputyId", "paperVoters",
                       ARRAY(SELECT to_json(p) FROM (
-                        SELECT "id", "personId", "hidden" FROM "Participant" WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
+                        SELECT "id", "personId", "hidden", "joinedAt" FROM "Participant"
+                         WHERE "boardId" = e."id" ORDER BY "id") p) AS participants,
                       ARRAY(SELECT to_json(t) FROM (
                         SELECT "title" AS text, "id", "hidden" FROM "Topic" WHERE "boardId" = e."id"
                         UNION SELECT "text", "id", "hidden" FROM "Line" WHERE "boardId" = e."id" ORDER BY 1) t) AS texts

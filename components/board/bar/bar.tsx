@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { isModerator, takesPart } from '#components/board/live/people.ts'
+import { isModerator, isOnBoard } from '#components/board/live/people.ts'
 import { keepFocusInNote } from '#components/board/parts/focus-fields.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
@@ -14,7 +14,7 @@ import { BoardMessage } from './message.tsx'
 /** Holds what to do now. `children` are the buttons of the phase; the next step comes after them, in the corner. */
 export function BottomBar({ idea, children }: { idea: string; children: ReactNode }): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
-  const mustJoin = useBoard((state) => !takesPart(state) && !isModerator(state))
+  const mustJoin = useBoard((state) => !isOnBoard(state) && !isModerator(state))
   const isOpen = useBoard(({ view }) => view.stage !== 'closed')
   const controls = useRunControls()
   const justChanged = useJustChanged(phase)

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { JoinCallButton } from '#components/board/call/join-call-button.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { timeLeftText } from '#components/board/live/labels-and-formatting.ts'
-import { takesPart } from '#components/board/live/people.ts'
+import { isOnBoard } from '#components/board/live/people.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
@@ -20,7 +20,7 @@ import { BarMiddle } from './bar.tsx'
 /** The bar's content while people propose and vote. */
 export function ChoosingBar(): ReactNode {
   const { callUrl } = useBoardEvent()
-  const offersCall = useBoard((state) => state.view.phase === 'collecting' && !state.view.cancelled && takesPart(state))
+  const offersCall = useBoard((state) => state.view.phase === 'collecting' && !state.view.cancelled && isOnBoard(state))
   return (
     <>
       <div className="bar-status">
@@ -39,7 +39,7 @@ export function ChoosingBar(): ReactNode {
 /** The phase's timer, if one is set, and how many people are done voting. */
 function PhaseProgress(): ReactNode {
   const clock = useBoard(({ view }) => (view.cancelled ? null : view.clock))
-  const voting = useBoard((state) => state.view.phase === 'voting' && state.view.voting && takesPart(state))
+  const voting = useBoard((state) => state.view.phase === 'voting' && state.view.voting && isOnBoard(state))
   if (!clock && !voting) return null
 
   return (

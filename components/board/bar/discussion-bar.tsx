@@ -3,7 +3,7 @@
 import { Pencil } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { mayWriteNotes, takesPart } from '#components/board/live/people.ts'
+import { isOnBoard, mayWriteNotes } from '#components/board/live/people.ts'
 import { notesTopicOf } from '#components/board/live/stage-topics.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -40,7 +40,7 @@ export function DiscussionBar(): ReactNode {
 }
 
 function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
-  const joined = useBoard(takesPart)
+  const joined = useBoard(isOnBoard)
   const mayAddNote = useBoard((state) => mayWriteNotes(state) && notesTopicOf(state) !== undefined)
   const isSeated = useBoard(({ table }) => table !== null)
   const tables = useTableComponents()

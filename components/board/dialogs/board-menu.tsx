@@ -21,7 +21,7 @@ import { usePopOut } from '#components/board/call/pop-out-provider.tsx'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isModerator, mayTakeOver, takesPart } from '#components/board/live/people.ts'
+import { isModerator, isOnBoard, mayTakeOver } from '#components/board/live/people.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
@@ -63,7 +63,7 @@ export function BoardMenu(): ReactNode {
 function MeetingItems(): ReactNode {
   const { callUrl, mode } = useBoardEvent()
   const popOut = usePopOut()
-  const mayPopOut = useBoard((state) => state.underway && takesPart(state)) && (mode === 'online' || mode === 'hybrid')
+  const mayPopOut = useBoard((state) => state.underway && isOnBoard(state)) && (mode === 'online' || mode === 'hybrid')
   const offersTakeOver = useBoard(mayTakeOver)
   return (
     <div className="menu-items">

@@ -2,7 +2,7 @@ import type { Current, Id, Phase, ThumbValue } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/moderator-log'
 import type { CommandDraft } from './live-board.ts'
 import { mayRunDiscussion } from './may-run-discussion.ts'
-import { isModerator, ownParticipantId, raisedHandsOf, takesPart } from './people.ts'
+import { isModerator, isOnBoard, ownParticipantId, raisedHandsOf } from './people.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { nextTopicOf } from './stage-topics.ts'
 import type { BoardState } from './store.ts'
@@ -77,7 +77,7 @@ function toggleHand(state: BoardState): CommandDraft | null {
 
 function toggleDone(state: BoardState): CommandDraft | null {
   const { view, me } = state
-  return view.phase === 'voting' && view.voting && takesPart(state) ? { type: 'set-done', done: !me?.done } : null
+  return view.phase === 'voting' && view.voting && isOnBoard(state) ? { type: 'set-done', done: !me?.done } : null
 }
 
 function giveThumb(value: ThumbValue): CommandOf {

@@ -23,6 +23,7 @@ const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re 
 const clockSlackMs = 2_000
 
 const firstRetryMs = 1_000
+const longestRetryMs = 15_000
 
 /** Sends the joins that need no press. Call `join` with every message of the stream, which also retries them. */
 export function createBoardAutoJoiner(
@@ -33,7 +34,7 @@ export function createBoardAutoJoiner(
 ) {
   let joinsLeft = 3
   let joining = false
-  /** The page takes part once for each occasion. A second time would undo that a guest has canceled in another tab. */
+  /** The page joins once for each occasion: a second join would count a guest who has since canceled. */
   let takesPartIn: Occasion | null = null
   let retry = { at: 0, afterMs: firstRetryMs }
 
@@ -58,15 +59,14 @@ export function createBoardAutoJoiner(
   async function join(writing = false): Promise<void> {
     // `me` is null for a visitor, on the wall, and if the board does not admit this member.
     const { me } = store.get()
-    if (!me || me.removed) return
-
     const occasion = currentOccasion()
-    if (!occasion) takesPartIn = null
+    if (!me || !occasion) takesPartIn = null
+    if (!me || me.removed) return
 
     return occasion && !isTabHidden() ? takePart(me, occasion) : joinAsWatcher(writing)
   }
 
-  /** Counts the viewer as taking part. `me.tookPart` can't spare the request, since a check-in sets it too. */
+  /** Counts the viewer as taking part. Also with `me.tookPart`: a check-in sets that, but votes don't wait for it. */
   async function takePart({ name }: Me, occasion: Occasion): Promise<void> {
     if (takesPartIn === occasion || now() < retry.at) return
     takesPartIn = occasion
@@ -78,7 +78,7 @@ export function createBoardAutoJoiner(
     if (outcome.ok) return
 
     takesPartIn = null
-    retry = { at: now() + retry.afterMs, afterMs: retry.afterMs * 2 }
+    retry = { at: now() + retry.afterMs, afterMs: Math.min(retry.afterMs * 2, longestRetryMs) }
     if (isSessionEnded(outcome.refusal)) endSession()
   }
 

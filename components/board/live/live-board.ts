@@ -247,7 +247,8 @@ export function createBoardLive(
     connection.wake()
     void clock.measure()
     outbox.retryNow()
-    void membership.join()
+    // Without a stream, the event's time may be outdated. The first message joins then.
+    if (store.get().connectionState === 'live') void membership.join()
   }
 
   const visibility = watchTabVisibility(

@@ -17,7 +17,7 @@ export function isModerator({ me }: BoardState): boolean {
 }
 
 /** Whether the viewer has joined, or is a member who joins with their first command. */
-export function takesPart({ me }: BoardState): boolean {
+export function isOnBoard({ me }: BoardState): boolean {
   return me?.removed === false
 }
 
@@ -27,7 +27,7 @@ export function mayPropose({ view, me }: BoardState): boolean {
 }
 
 export function mayWriteNotes(state: BoardState): boolean {
-  return takesPart(state) && state.view.stage !== 'closed' && !state.view.notesWithheld
+  return isOnBoard(state) && state.view.stage !== 'closed' && !state.view.notesWithheld
 }
 
 /** An acting moderator can undo their close, but not reopen the board later. */

@@ -16,7 +16,7 @@ import {
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'
-import type { WithoutCall } from '#lib/events/meeting-links/api'
+import type { CallAlternative } from '#lib/events/meeting-links/api'
 import { t } from '#lib/translation/t'
 import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'
@@ -42,7 +42,7 @@ export type Viewer = {
   /** The viewer has a seat, or waits for one. */
   hasRsvp?: boolean
   /** Empty unless the viewer has an RSVP that doesn't open the call. */
-  withoutCall?: WithoutCall
+  callAlternative?: CallAlternative
   moderator: boolean
   going: boolean
   checkedIn?: boolean

@@ -34,14 +34,23 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
 }
 
 /** For People and raised hands only. Beside a topic, a note or a thumb, it would name a lone caller. */
-export function OnCallBadge({ id }: { id: Id }): ReactNode {
+export function OnCallBadge({ id, iconOnly = false }: { id: Id; iconOnly?: boolean }): ReactNode {
   const isOnCall = useBoard(({ onCall }) => onCall.includes(id))
   if (!isOnCall) return null
 
+  const icon = <Icon of={Video} size={16} />
+  const label = t('On the call')
+  if (iconOnly)
+    return (
+      <span role="img" aria-label={label} title={label} className="badge me-1.5 align-middle">
+        {icon}
+      </span>
+    )
+
   return (
     <Badge>
-      <Icon of={Video} size={14} />
-      {t('On the call')}
+      {icon}
+      {label}
     </Badge>
   )
 }

@@ -54,7 +54,7 @@ function subscribeToFocus(listener: () => void): () => void {
 function WayToCall({ event }: { event: BoardEvent }): ReactNode {
   const isNew = useBoard(({ me }) => me === null)
   const checkedIn = useBoard(({ viewer }) => viewer.checkedIn)
-  const { whyNoCall, onlineInstead } = useBoard(({ viewer }) => viewer.withoutCall) ?? {}
+  const { whyNoCall, onlineInstead } = useBoard(({ viewer }) => viewer.callAlternative) ?? {}
   const openedHere = useSyncExternalStore(
     subscribeToFocus,
     () => readRememberedCallLink(event.id),
@@ -87,7 +87,7 @@ function pathToCallLink(event: BoardEvent, onlineInstead: WayToRsvpPage | undefi
 function WhyNoCall({ event, reason }: { event: BoardEvent; reason: string }): ReactNode {
   return (
     <p className="board-line">
-      {reason}
+      {event.mode === 'hybrid' ? `${t('Not in the room?')} ${reason}` : reason}
       <a href={paths.board(event.slug)} className="text-link">
         {t('Check again')}
       </a>

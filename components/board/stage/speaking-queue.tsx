@@ -29,8 +29,9 @@ export function SpeakingQueue(): ReactNode {
           <p className="next-speakers">
             {nextSpeakersText(
               <>
+                {/* First, since a long name cuts off the rest of the row. */}
+                <OnCallBadge id={next.id} iconOnly />
                 <PersonName person={next} />
-                <OnCallBadge id={next.id} />
                 {runs ? <PersonStatus id={next.id} /> : null}
               </>,
               hands.length - 1,

@@ -4,7 +4,7 @@ import { type FormEvent, type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Refusal } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { isModerator, takesPart } from '#components/board/live/people.ts'
+import { isModerator, isOnBoard } from '#components/board/live/people.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -91,7 +91,7 @@ export function TopicForm({ scope, topicId, idea = '', onWriting, close }: Props
     void send(read())
   }
 
-  const isMainButton = !useBoard((state) => isModerator(state) || !takesPart(state)) || scope === 'dialog'
+  const isMainButton = !useBoard((state) => isModerator(state) || !isOnBoard(state)) || scope === 'dialog'
   const sendButton = (
     <SendButton busy={busy} variant={isMainButton ? 'primary' : 'secondary'}>
       {topicId ? t('Save') : t('Propose')}

@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { takesPart } from '#components/board/live/people.ts'
+import { isOnBoard } from '#components/board/live/people.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
@@ -14,7 +14,7 @@ type TopicFilter = { name: string; ids: readonly Id[]; proposed: number }
 
 /** The filter of a long list. It ends when the viewer proposes a topic, so that the new topic is visible. */
 export function useTopicFilter(all: readonly Id[], size: CardSize) {
-  const isOffered = useBoard((state) => state.view.voting && takesPart(state)) && size === 'rows'
+  const isOffered = useBoard((state) => state.view.voting && isOnBoard(state)) && size === 'rows'
   const proposed = useBoard(({ me }) => me?.topics.length ?? 0)
   const [choice, choose] = useState<TopicFilter | null>(null)
 

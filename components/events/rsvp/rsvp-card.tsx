@@ -28,6 +28,7 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { DeclinedNotice, InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
+import { seatSavedText } from './seat-saved-text.ts'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
@@ -273,11 +274,6 @@ function MemberRsvp({
       <p className="text-fine text-muted">{t('We’ll email you the details. Got a topic? Add it on the board.')}</p>
     </form>
   )
-}
-
-function seatSavedText(mode: string | null): string {
-  if (!mode) return t('Your seat is saved.')
-  return mode === 'online' ? t('Your online seat is saved.') : t('Your in-person seat is saved.')
 }
 
 type UndoCancelFormProps = { event: EventPageView; undo: UndoView; act: MemberRsvpActions['undo'] }

@@ -32,6 +32,7 @@ import { JoinOnlineInstead } from './join-online-instead.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
+import { seatSavedText } from './seat-saved-text.ts'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
@@ -206,7 +207,10 @@ function GuestStateNotice({ link, done }: Pick<RsvpLinkCardProps, 'link' | 'done
   const messages = done === null ? null : outcomeMessages[done]
   if (link.state === 'going')
     return (
-      <Notice tone="success" title={done === 'undo' ? t('You have your seat back.') : t('Your seat is saved.')}>
+      <Notice
+        tone="success"
+        title={done === 'undo' ? t('You have your seat back.') : seatSavedText(link.event.mine?.mode ?? null)}
+      >
         {messages?.withSeat?.(link.roles)}
       </Notice>
     )

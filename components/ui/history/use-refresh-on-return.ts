@@ -1,5 +1,6 @@
 import { usePathname, useRouter } from 'next/navigation'
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useTransition } from 'react'
+import { baseVersionFields } from '#components/ui/base-version-fields.ts'
 import type { OnChange } from '#components/ui/prefetch/watch-own-changes.ts'
 import { siteAnswers } from '#components/ui/refresh-while-online.ts'
 import { ScrollPositions } from './scroll-positions.ts'
@@ -73,7 +74,7 @@ export function useRefreshOnReturn(): OnChange {
 
 /** A refresh would give such a form the new revision beside its old values, and Save would overwrite without asking. */
 function showsEditForm(): boolean {
-  return document.querySelector('input[name=revision]') !== null
+  return baseVersionFields.some((name) => document.getElementsByName(name).length > 0)
 }
 
 function afterOtherListeners(): Promise<void> {

@@ -49,10 +49,7 @@ export const participantBody = z.strictObject({
     .describe(
       'Set this to join only as a member. If the session has ended, the request is refused instead of adding a guest.',
     ),
-  watching: z
-    .literal(true)
-    .optional()
-    .describe('Set this for a member who has only opened the board. Joining then doesn’t count as taking part.'),
+  watching: z.literal(true).optional().describe('Set this to join without taking part, as a member’s hidden tab does.'),
   again: z
     .literal(true)
     .optional()

@@ -24,7 +24,7 @@ export class CommandRateLimiter {
 
   /**
    * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
-   * over its limit still gets its answers. Joining is limited by IP address (lib/http/rate-limits.ts).
+   * over its limit still gets its answers. A first join is limited by IP address (lib/http/rate-limits.ts).
    */
   async admit(boardId: Id, request: BoardRequest, isRetry: boolean): Promise<Result<null>> {
     if (request.type === 'due' || request.type === 'claim') return ok(null)
@@ -44,8 +44,11 @@ export class CommandRateLimiter {
       t('That was a lot in one hour. Please wait a while.'),
     )
     if (!spread.ok || request.claim.sessionId !== null) return spread
+    // Joins must not use up the guests' votes. One with `again` has no limit by address, and is stored only once.
+    if (request.type === 'join') return spread
+
     const message = t('Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.')
-    const from = request.type === 'command' ? request.from : undefined
+    const { from } = request
     const near =
       from === undefined
         ? spread

@@ -102,15 +102,15 @@ const countPeopleHere = (rows: readonly CheckInRow[]) =>
   rows.filter(({ came }) => came).reduce((sum, { checkedIn, plusOnes }) => sum + 1 + (checkedIn ? plusOnes : 0), 0)
 
 /** Whether the door needn't expect this guest. A check-in tells more than the kind of seat. */
-const isCaller = ({ checkedIn, online, seatOnline }: CheckInGuest): boolean => (checkedIn ? online : seatOnline)
+const isExpectedOnline = ({ checkedIn, online, seatOnline }: CheckInGuest): boolean => (checkedIn ? online : seatOnline)
 
 export function withCallersLast(guests: readonly CheckInGuest[]): CheckInGuest[] {
-  return [...guests.filter((guest) => !isCaller(guest)), ...guests.filter(isCaller)]
+  return [...guests.filter((guest) => !isExpectedOnline(guest)), ...guests.filter(isExpectedOnline)]
 }
 
 /** A summary such as "12 of 40 here". It counts plus-ones and walk-ins, and at a hybrid event only the room. */
 export function checkInSummary(all: readonly CheckInRow[], { hybrid = false } = {}): string {
-  const rows = hybrid ? all.filter((row) => !isCaller(row)) : all
+  const rows = hybrid ? all.filter((row) => !isExpectedOnline(row)) : all
   const here = countPeopleHere(rows)
   const expected = rows
     .filter(({ came, state, gone }) => came || (state === 'going' && !gone))
@@ -129,7 +129,7 @@ export function checkInDetails(
   { hybrid = false } = {},
 ): string {
   const here = countPeopleHere(rows)
-  const online = countPeopleHere(rows.filter(isCaller))
+  const online = countPeopleHere(rows.filter(isExpectedOnline))
   // The total lacks unsaved check-ins. For a past event, the notes may have a lower number on purpose.
   const inAll = total === null || past ? total : Math.max(total, here)
 

@@ -25,7 +25,7 @@ export type Joiner = {
 export type WayToRsvpPage = { rsvpPath: string } | { email: string | null }
 
 /** For a viewer who can't get into the call: the way to “Join online instead”, or else the reason. */
-export type WithoutCall = { onlineInstead?: WayToRsvpPage; whyNoCall?: string }
+export type CallAlternative = { onlineInstead?: WayToRsvpPage; whyNoCall?: string }
 
 /** What the main button of a page does while it is time for the meeting. */
 export type JoinOption =
@@ -37,7 +37,7 @@ export type JoinOption =
   | { kind: 'email-link'; email: string | null }
   /** Leads to the forms that save a seat, or email its link again. */
   | { kind: 'get-link' }
-  | ({ kind: 'board' } & WithoutCall)
+  | ({ kind: 'board' } & CallAlternative)
 
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000

@@ -4,10 +4,10 @@ import type { Event, Person, Rsvp } from '#lib/db/generated/client'
 import { rsvpToken } from '#lib/events/calendar/queries'
 import type { RememberedSeat } from '#lib/events/invitations/view'
 import {
+  type CallAlternative,
   type JoinOption,
   joinBarrierMessages,
   meetingUrlOrRefusalOf,
-  type WithoutCall,
 } from '#lib/events/meeting-links/api'
 import { joinerOf, personalMeetingTokenOf } from '#lib/events/meeting-links/meeting-links'
 import { joinDetailsOf, meetingUrlOf } from '#lib/events/rules'
@@ -44,34 +44,34 @@ export async function getJoinOption(
   const email = (member ?? guest)?.email
   if (!email) return { kind: 'get-link' }
 
-  const rsvp = await findActiveRsvp(event.id, email)
+  const rsvp = await findRsvpWithEvent(event.id, email)
   if (rsvp) return joinOptionOfRsvp(actor, rsvp, member ? null : guest)
   return event.rsvpsClosed ? { kind: 'board', whyNoCall: t('RSVPs are closed.') } : { kind: 'get-link' }
 }
 
 /** What to tell a viewer whose RSVP doesn't open the call, also before the event is live. Empty for everyone else. */
-export async function getWithoutCall(
+export async function getCallAlternative(
   actor: Actor,
   event: EventPageView,
   remembered: RememberedSeat | null,
-): Promise<WithoutCall> {
+): Promise<CallAlternative> {
   const email = actor.kind === 'member' ? event.mine && actor.email : remembered?.email
   const seatOpensCall = !event.pools && (event.mine ?? remembered)?.state === 'going'
   if (!email || event.mode === 'in-person' || seatOpensCall) return {}
 
-  const rsvp = await findActiveRsvp(event.id, email)
-  return rsvp ? readWithoutCall(rsvp, remembered) : {}
+  const rsvp = await findRsvpWithEvent(event.id, email)
+  return rsvp ? readCallAlternative(rsvp, remembered) : {}
 }
 
 type ActiveRsvp = Rsvp & { person: Person; event: Event }
 
-async function findActiveRsvp(eventId: string, email: string): Promise<ActiveRsvp | null> {
+async function findRsvpWithEvent(eventId: string, email: string): Promise<ActiveRsvp | null> {
   const where = { eventId, person: { email }, status: { not: 'cancelled' as const } }
   return db().rsvp.findFirst({ where, include: { person: true, event: true } })
 }
 
 /** @param guest - null if the RSVP is the signed-in member's */
-async function readWithoutCall(rsvp: ActiveRsvp, guest: KnownGuest | null): Promise<WithoutCall> {
+async function readCallAlternative(rsvp: ActiveRsvp, guest: KnownGuest | null): Promise<CallAlternative> {
   if (!(await readMayJoinOnline(rsvp))) {
     const whyNoCall = whyNoCallOf(rsvp)
     return whyNoCall ? { whyNoCall } : {}
@@ -96,7 +96,7 @@ function whyNoCallOf({ event, mode, status, awaitsApproval }: ActiveRsvp): strin
 /** @param guest - null if the RSVP is the signed-in member's */
 async function joinOptionOfRsvp(actor: Actor, rsvp: ActiveRsvp, guest: KnownGuest | null): Promise<JoinOption> {
   const access = meetingUrlOrRefusalOf(rsvp, rsvp.event, new Date())
-  if ('barrier' in access) return { kind: 'board', ...(await readWithoutCall(rsvp, guest)) }
+  if ('barrier' in access) return { kind: 'board', ...(await readCallAlternative(rsvp, guest)) }
 
   if (guest?.by === 'invitation') return { kind: 'email-link', email: guest.email }
   if (guest?.by === 'invitation-cookie') return { kind: 'email-link', email: null }

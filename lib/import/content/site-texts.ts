@@ -4,7 +4,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
 import { markdownKindOfSiteText } from '#lib/site/view'
 import { defaultSite } from '#lib/site/view-default-site'
-import { defaultSiteTexts } from '#lib/site/view-default-texts'
+import { uneditedWordingsOf } from '#lib/site/view-default-texts'
 import { t } from '#lib/translation/t'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 
@@ -21,7 +21,7 @@ export async function skipExistingSiteTexts(
     const { field, text } = verdict.item
     const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
     const own = collapseSpaces(isSetting ? [site?.[field] ?? ''].flat().join('\n') : texts[field].markdown)
-    const isOwn = own !== '' && (isSetting || own !== collapseSpaces(defaultSiteTexts()[field]))
+    const isOwn = own !== '' && (isSetting || !uneditedWordingsOf(field).map(collapseSpaces).includes(own))
     if (own === collapseSpaces(text)) verdict.outcome = 'known'
     else if (isOwn && replaces) verdict.note = t('Replaces yours.')
     else if (isOwn)

@@ -104,7 +104,7 @@ it.each(['in-person', 'hybrid'] as const)(
     const early = { attended: false, joinedAt: ago(3_000) }
     const people = {
       'Locked since joining': { joinedAt: ago(35) },
-      'Came early, and locked since': { ...early, seenAt: ago(50) },
+      'Voted at home, came early, and locked since': { joinedAt: ago(3_000), seenAt: ago(50) },
       'Only watches': early,
       'Voted at home': { ...early, seenAt: ago(3_000) },
       Removed: {},
@@ -116,7 +116,7 @@ it.each(['in-person', 'hybrid'] as const)(
       ids.push(id)
     }
     accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: ids[4] ?? '' }))
-    await db().participant.updateMany({ where: { boardId, id: { in: ids.slice(1, 4) } }, data: early })
+    await db().participant.updateMany({ where: { boardId, id: { in: ids.slice(2, 4) } }, data: early })
     const leave = presenceTracker().arrive(boardId, ids[2] ?? '')
     await endTimebox(boardId)
     expect(accepted(await getBoard(stranger, boardId))).toMatchObject({ present: 1, round: { headCount: 4 } })

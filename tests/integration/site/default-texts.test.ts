@@ -58,3 +58,16 @@ it('keeps edited and emptied texts', async () => {
   expect(await save(olga, { language: testLanguage, conduct: ownConduct })).toMatchObject(own)
   expect(await save(olga, { language: 'en-US' })).toMatchObject(own)
 })
+
+it('switches the About text that a site got from 0.7.0', async () => {
+  await createEmptySite(db(), 'Tea')
+  const olga = await aMember('Olga', 'organizer')
+  const about = [
+    'We meet to talk about what’s on our minds. There’s no agenda, and there are no talks: you bring the topics, and the room chooses.',
+    'You don’t have to be an expert, and you don’t have to speak.',
+  ].join('\n\n')
+
+  await save(olga, { about })
+  await save(olga, { language: testLanguage })
+  await expectTranslatedDefaults()
+})

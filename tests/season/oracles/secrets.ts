@@ -37,12 +37,18 @@ function* authors(world: World, reading: Reading, words: Word[]): Iterable<Breac
       yield new Breach('Secrets: the Chatham House Rule names no author', tell(reading, `who wrote ${word.text}`))
     // Organizers know when each RSVP came, so the time of a topic would name its author.
     const times = beside.match(/\d{4}-\d\d-\d\dT[\d:.]+(?:Z|\+00:00)/g) ?? []
-    if (word.kind === 'topic' && times.some((time) => Math.abs(Date.parse(time) - word.typedAt) < 30_000))
+    const othersTimes = times.map(Date.parse).filter((time) => !ownJoinTimesOf(world, reading).includes(time))
+    if (word.kind === 'topic' && othersTimes.some((time) => Math.abs(time - word.typedAt) < 30_000))
       yield new Breach(
         'Secrets: the Chatham House Rule dates no topic',
         tell(reading, `when ${word.text} was proposed`),
       )
   }
+}
+
+/** A reader's own data has when they joined, beside the topics of their votes. They may have joined as one was proposed. */
+function ownJoinTimesOf(world: World, { user }: Reading): number[] {
+  return world.events.flatMap((event) => participantsOf(event, user)).map(({ joinedAt }) => Date.parse(joinedAt))
 }
 
 /** All that stands for the author of a word: their name, their address, and their ids. */

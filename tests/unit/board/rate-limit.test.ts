@@ -92,3 +92,13 @@ it('keeps one address from using up the limit for all guests of a board', async 
   expect(await from('one-more', '2001:db8::9')).toBe('too-fast')
   expect(await from('elsewhere', '192.0.2.1')).toBe('admitted')
 })
+
+it('does not let repeated joins use up what all guests may send', async () => {
+  const pace = new CommandRateLimiter()
+  for (let count = 0; count < 20_000; count++) {
+    const claim = guest(`guest ${count % 50}`)
+    await pace.admit('board', { type: 'join', claim, id: 'j', name: 'Bo', again: true, browser: null }, false)
+  }
+
+  expect(await send(pace, guest('ana'))).toBe('admitted')
+})

@@ -57,6 +57,19 @@ it('filters guests by their answer, unless that would repeat the canceled RSVPs'
   expect(shown(null)).toMatch(/Canceled\s+1$/)
 })
 
+it('counts seats under Going, and says why it has fewer rows', () => {
+  const shown = words(
+    createElement(GuestFilter, {
+      ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts: null },
+      listQuery: { search: '', show: 'all', sort: 'order', page: 1 },
+      found: { counts: { all: 19, going: 19, waitlisted: 0, cancelled: 0 } } as GuestsPage,
+      seatsTaken: 20,
+    }),
+  )
+
+  expect(shown).toMatch(/Going\s+20.*walk-ins take 1 of the seats/s)
+})
+
 it('says of a past event whether its notes are published', () => {
   const times = { startsAt: '2030-01-01T18:00:00Z', overAt: '2030-01-01T19:00:00Z', hasTime: true }
   const shown = (now: string, hasNotes: boolean, status: ManagedEvent['status'] = 'published') =>

@@ -23,7 +23,7 @@ const failingTest = (name: string) => `import { appendFileSync } from 'node:fs';
     throw new Error('on purpose')
   })`
 
-const inOrder = ['rsvp', 'loop', 'mentions', 'log']
+const inOrder = ['rsvp', 'mentions', 'short-timeboxes', 'log']
 const oneByOne = (names: string[]) => names.flatMap((name) => [`${name} begins`, `${name} ends`])
 
 beforeAll(() => {
@@ -47,6 +47,6 @@ it('runs the files that must be alone after the others, and then the log’s, wh
   expect(await stepsOfRun([])).toEqual(oneByOne(inOrder))
 })
 
-it.each(['rsvp', 'loop'])('runs only %s if that file is named', async (name) => {
+it.each(['rsvp', 'mentions'])('runs only %s if that file is named', async (name) => {
   expect(await stepsOfRun([`${name}.spec.ts`])).toEqual(oneByOne([name]))
 })

@@ -6,7 +6,7 @@ import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#lib/
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { getOwnDecline } from '#lib/events/rsvp/invitation'
-import { getJoinOption, getWithoutCall } from '#lib/events/rsvp/join-option'
+import { getCallAlternative, getJoinOption } from '#lib/events/rsvp/join-option'
 import { getOwnNameChoice } from '#lib/events/rsvp/name-choice'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
@@ -71,7 +71,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const ignoresCookie = over || loaded.rsvpDraft || query.sent === '1'
   const remembered = ignoresCookie ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const join = await getJoinOption(actor, stored, remembered)
-  const withoutCall = join || !event.pools ? null : await getWithoutCall(actor, event, remembered)
+  const callAlternative = join || !event.pools ? null : await getCallAlternative(actor, event, remembered)
   const meetingIsOpen = isMeetingTime(stored, new Date())
 
   const sentForm = query.sent === 'link' ? 'rsvp-again' : 'rsvp'
@@ -94,7 +94,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     remembered,
     join,
     /** Only until the event is live. Then `join` has it. */
-    onlineInstead: withoutCall?.onlineInstead,
+    onlineInstead: callAlternative?.onlineInstead,
     meetingIsOpen,
     sentTo,
     mailbox,

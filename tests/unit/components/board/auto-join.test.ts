@@ -87,7 +87,7 @@ describe('taking part', () => {
   /** Bo's open board, of an event that starts in so many minutes. `sent` says of each join whether it counts. */
   function anOpenBoard({ startsIn = 0, member = true, joined = true, hasTime = true, view = {}, me = {} } = {}) {
     const board = aBoard()
-    const page = { now: noon, answer: { ok: true } as Outcome, sent: [] as string[] }
+    const page = { now: noon, answer: { ok: true } as Outcome, sent: [] as string[], bodies: [] as object[] }
     const meetingIn = (minutes: number) => ({
       ...{ title: 'May', hasTime, timeZone: 'UTC' },
       startsAt: new Date(noon + minutes * minute).toISOString(),
@@ -104,8 +104,9 @@ describe('taking part', () => {
     const now = () => page.now
     const store = createBoardStore(first, { member: member ? bo : null, moderator: false, going: false }, now)
     const server = {
-      async join({ watching }: { watching?: true }) {
-        page.sent.push(watching ? 'watches' : 'takes part')
+      async join(body: { watching?: true }) {
+        page.bodies.push(body)
+        page.sent.push(body.watching ? 'watches' : 'takes part')
         return page.answer
       },
     }
@@ -130,7 +131,7 @@ describe('taking part', () => {
   })
 
   it.each([
-    ['for a visitor, the wall, or a link that no one has confirmed', { member: false, joined: false }],
+    ['for a visitor who hasn’t joined', { member: false, joined: false }],
     ['for someone who was removed', { me: { removed: true } }],
     ['while voting days ahead', { startsIn: 3_000, view: { stage: 'running', phase: 'voting' } }],
     ['after the event', { startsIn: -61 }],
@@ -141,6 +142,15 @@ describe('taking part', () => {
     const { join, sent } = anOpenBoard(setting)
     await join()
     expect(sent).toEqual([])
+  })
+
+  it.each([
+    [{ joined: false }, { member: true }],
+    [{ member: false }, { again: true }],
+  ])('can add no one but a member: %o sends %o', async (setting, guard) => {
+    const { join, bodies } = anOpenBoard(setting)
+    await join()
+    expect(bodies).toEqual([{ id: expect.any(String), name: expect.any(String), ...guard }])
   })
 
   it('waits until a hidden tab is visible', async () => {

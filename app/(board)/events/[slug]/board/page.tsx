@@ -11,7 +11,7 @@ import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { getMyMeetingLinkPath } from '#lib/events/meeting-links/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/pages/queries'
-import { getWithoutCall } from '#lib/events/rsvp/join-option'
+import { getCallAlternative } from '#lib/events/rsvp/join-option'
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { isActiveRsvp } from '#lib/events/rules-guest-state'
 import { currentActor, currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
@@ -66,7 +66,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     seat: await getSeatOnBoard(claim, event.id),
     seatCallPath: seat?.joinPath ?? null,
     hasRsvp: isActiveRsvp(rsvpState),
-    withoutCall: await getWithoutCall(actor, event, seat),
+    callAlternative: await getCallAlternative(actor, event, seat),
     moderator: kind === 'moderator',
     going,
     checkedIn,

@@ -55,7 +55,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   }
 })
 
-/** Every open board sends this during the event. It adds no one, so it needs no cookie, and no limit for a network. */
+/** Every open board sends this during the event. It adds no one, so it sets no cookie, and has no limit by address. */
 async function joinAgain(claim: Claim, boardId: string, body: ParticipantBody): Promise<Response | Result<never>> {
   const joined = await joinBoard(claim, boardId, body, null)
   if (!joined.ok) return joined
