@@ -119,6 +119,19 @@ test('a form returns with what was typed, and with new values in its other field
   await expect(page.getByLabel('Seats', { exact: true })).toHaveValue('17')
 })
 
+test('a half-filled RSVP form returns with its text, beside new data', async ({ page }) => {
+  const { id, slug } = await aMeeting('Before the change')
+  await page.goto(paths.event(slug))
+  await page.getByLabel('Your name').fill('Zoë O’Neill')
+  await follow(page, paths.privacy())
+  await rename(id, 'After the change')
+  await sendChange(page)
+
+  await page.goBack()
+  await expect(heading(page)).toHaveText('After the change')
+  await expect(page.getByLabel('Your name')).toHaveValue('Zoë O’Neill')
+})
+
 test('a page that the browser kept gets new data, and keeps typed text and its position', async ({ page }) => {
   const { id, slug } = await aMeeting('Old title')
   const answer = await page.goto(paths.event(slug))

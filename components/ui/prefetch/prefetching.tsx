@@ -1,15 +1,17 @@
 'use client'
 
 import { type ReactNode, useEffect } from 'react'
+import { useKeepTypedText } from '#components/ui/history/use-keep-typed-text.ts'
 import { useRefreshOnReturn } from '#components/ui/history/use-refresh-on-return.ts'
 import { Prefetcher } from './prefetcher.ts'
 import { watchOwnChanges } from './watch-own-changes.ts'
 
 export const prefetcher = new Prefetcher()
 
-/** Lets links fetch their pages ahead, and keeps Back from showing an outdated page. The root layout has it once. */
+/** Lets links fetch their pages ahead, and gives Back current data and what was typed. The root layout has it once. */
 export function Prefetching(): ReactNode {
   const onChange = useRefreshOnReturn()
+  useKeepTypedText()
 
   // In development, each hover would have a page compiled.
   useEffect(
