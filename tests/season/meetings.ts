@@ -41,6 +41,8 @@ export type Meeting = {
   withdrawn: Set<string>
   /** The guests who signed in while the board was closed, and haven't pressed “That’s me”. */
   unmerged: Set<string>
+  /** The event was put off, and the board hasn't heard of it yet. */
+  clearsBoard?: boolean
   /** The site's total after the last change, and everyone who was there then. */
   counted?: { total: number; people: Set<string> }
   /** The event after the step before. */
@@ -141,14 +143,27 @@ function updateDeclines(world: World, before: StoredEvent, event: StoredEvent): 
 const isPutOff = (before: StoredEvent, after: StoredEvent): boolean =>
   !hasStarted(after) && before.endsAt <= after.startsAt && after.notes?.status !== 'published'
 
+/** Putting an event off clears its check-ins at once, and who used its board when the worker runs. */
+function updatePostponement(world: World, before: StoredEvent, event: StoredEvent): void {
+  const meeting = meetingOf(world, event)
+  const onBoard = [meeting.active, meeting.early, meeting.rated]
+
+  if (isPutOff(before, event)) {
+    meeting.checkedIn.clear()
+    meeting.walkIns = 0
+    meeting.clearsBoard = onBoard.some(({ size }) => size > 0)
+  }
+  if (!meeting.clearsBoard || !world.workerRuns) return
+
+  for (const people of onBoard) people.clear()
+  meeting.clearsBoard = false
+}
+
 /** Records what the last step caused besides its own act. */
 export function recordMeetings(world: World): void {
   for (const event of world.events) {
     const meeting = meetingOf(world, event)
-    if (meeting.before && isPutOff(meeting.before, event)) {
-      for (const people of [meeting.active, meeting.early, meeting.checkedIn, meeting.rated]) people.clear()
-      meeting.walkIns = 0
-    }
+    if (meeting.before) updatePostponement(world, meeting.before, event)
     if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
     if (meeting.before) updateDeclines(world, meeting.before, event)
     if (meeting.before) updateWithdrawals(world, meeting.before, event)

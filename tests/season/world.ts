@@ -58,7 +58,7 @@ type StoredBoard = {
   closedAt: Date | null
   deputyId: string | null
   paperVoters: number
-  participants: { id: string; personId: string | null; hidden: boolean; joinedAt: string }[]
+  participants: { id: string; personId: string | null; hidden: boolean; joinedAt: Date }[]
   texts: { id: string; text: string; hidden: boolean }[]
 }
 

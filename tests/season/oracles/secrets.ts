@@ -48,7 +48,7 @@ function* authors(world: World, reading: Reading, words: Word[]): Iterable<Breac
 
 /** A reader's own data has when they joined, beside the topics of their votes. They may have joined as one was proposed. */
 function ownJoinTimesOf(world: World, { user }: Reading): number[] {
-  return world.events.flatMap((event) => participantsOf(event, user)).map(({ joinedAt }) => Date.parse(joinedAt))
+  return world.events.flatMap((event) => participantsOf(event, user)).map(({ joinedAt }) => joinedAt.getTime())
 }
 
 /** All that stands for the author of a word: their name, their address, and their ids. */
