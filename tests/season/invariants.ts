@@ -158,7 +158,8 @@ async function checkCounts({ organizer }: World, event: StoredEvent): Promise<vo
     'people waiting (stored, page)': [peopleIn(waiting), page?.waiting],
     'RSVPs waiting (stored, filter, export)': [
       waiting.length,
-      list.counts.waitlisted,
+      // The filter also has those who wait to switch.
+      list.counts.waitlisted - event.rsvps.filter(({ wantedMode }) => wantedMode).length,
       exported.filter(({ status }) => status === 'waitlist').length,
     ],
     'RSVPs to approve (stored, filter, door)': [

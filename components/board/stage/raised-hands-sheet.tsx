@@ -28,7 +28,7 @@ export function RaisedHandsSheet({ close }: { close: () => void }): ReactNode {
         {hands.map((person) => (
           <li key={person.id}>
             <PersonName person={person} />
-            <OnCallBadge id={person.id} />
+            <OnCallBadge id={person.id} iconOnly />
             <PersonStatus id={person.id} fresh={runs} />
             {runs ? <RaisedHandButtons topicId={topicId} person={person} close={close} /> : null}
           </li>

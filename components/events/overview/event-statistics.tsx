@@ -28,14 +28,18 @@ type Props = {
 }
 
 export function EventStatistics({ event, past, invitees, topics, leftOver = 0, ratings }: Props): ReactNode {
-  const { going, waiting, pools, came } = event
+  const { going, pools, came } = event
   const seats: Figure[] = pools
     ? seatModes.map((mode) => [
         mode === 'online' ? t('going online') : t('going in person'),
         seatsTakenValue(pools[mode]),
       ])
     : [[t('going'), seatsTakenValue(event)]]
-  const hasLimit = (pools ? Object.values(pools) : [event]).some(({ capacity }) => capacity !== null)
+
+  // Each kind of seat also counts those who wait for it with a seat of the other kind.
+  const kinds = pools ? Object.values(pools) : [event]
+  const waiting = kinds.reduce((sum, kind) => sum + kind.waiting, 0)
+  const hasLimit = kinds.some(({ capacity }) => capacity !== null)
   const waitlist: Figure[] = hasLimit || waiting > 0 ? [[t('waitlist'), waiting]] : []
 
   const figures: Figure[] = past

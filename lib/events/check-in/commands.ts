@@ -63,6 +63,8 @@ async function markCheckedIn(
   if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtCheckIn(tx, rsvp)
     await enqueuePendingRsvpTopics(tx, [rsvp])
+    // They joined online while waiting for the room, and came after all.
+    if (rsvp.wantedMode === 'in-person' && !rsvp.cameAt) await fillFreeSeatsFromWaitlist(tx, event.id, [rsvp.id])
   }
   return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
 }

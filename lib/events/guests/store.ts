@@ -27,9 +27,12 @@ const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "sta
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
 
-const orderSql = (sort: GuestSort): Prisma.Sql =>
+const queueOrder = Prisma.sql`r."queuedAt", r."id"`
+
+const orderSql = (sort: GuestSort, show: GuestListFilter = 'all'): Prisma.Sql =>
   ({
-    order: Prisma.sql`r."status", r."awaitsApproval", r."queuedAt", r."id"`,
+    // The waitlist also has seated guests who wait to switch.
+    order: show === 'waitlisted' ? queueOrder : Prisma.sql`r."status", r."awaitsApproval", ${queueOrder}`,
     name: Prisma.sql`${alphabeticalSql('p."name"')}, r."id"`,
     latest: Prisma.sql`r."createdAt" DESC, r."id"`,
   })[sort]
@@ -40,7 +43,8 @@ function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql 
   if (show === 'absent')
     return Prisma.sql`r."status" = 'going' AND NOT ${guestAttended}
       AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
-  return show === 'waitlisted' ? onWaitlistSql('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
+  if (show === 'waitlisted') return Prisma.sql`(${onWaitlistSql('r')} OR r."wantedMode" IS NOT NULL)`
+  return Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
 /** If no name matches the search, lists similar names. A page number that is too high returns the last page. */
@@ -62,7 +66,7 @@ export async function listGuestsPage(
   const guests = await db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${person} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${guestListFilterSql(eventId, show)} AND ${where}
-     ORDER BY ${orderSql(sort)} LIMIT ${pageSize} OFFSET ${before}`
+     ORDER BY ${orderSql(sort, show)} LIMIT ${pageSize} OFFSET ${before}`
   const unconfirmed = await countUnconfirmedRsvps(eventId)
   return { guests, page: at, pages, found, similar: isSimilar && found > 0, counts, unconfirmed, before }
 }

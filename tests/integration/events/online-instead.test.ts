@@ -4,6 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { checkIn } from '#lib/events/check-in/commands'
 import { seatGuest } from '#lib/events/guests/commands'
+import { getGuests } from '#lib/events/guests/queries'
 import { getEvent, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -136,6 +137,25 @@ it('works after the start, the deadline and a check-in, and an organizer can sti
 
   valued(await seatGuest(olga, event.id, bo.id))
   expect(await rsvpOf(bo)).toMatchObject({ mode: 'in-person', wanted: null })
+})
+
+it('lists a guest who joined online at their place on the waitlist', async () => {
+  const { event, cy } = await aFullRoom()
+  await aGuest(event, 'Di')
+  valued(await act(cy, keepingPlace))
+
+  const wish = { search: '', show: 'waitlisted', sort: 'order', page: 1 } as const
+  const { guests } = valued(await getGuests(await aMember('Olga', 'organizer'), event.id, wish))
+  expect(guests.map(({ name }) => name)).toEqual(['Bo', 'Cy', 'Di'])
+})
+
+it('gives a free seat in the room to a waiting guest who joined online, and then comes to the door', async () => {
+  const { event, ana, bo } = await aFullRoom(running())
+  valued(await act(bo, keepingPlace))
+  valued(await act(ana, toOnline))
+
+  valued(await checkIn(await aMember('Olga', 'organizer'), event.id, { personId: bo.id, came: true }))
+  expect(await rsvpOf(bo)).toMatchObject({ state: 'going', mode: 'in-person', wanted: null })
 })
 
 it('leads only a signed-in guest straight to their RSVP page', async () => {

@@ -36,6 +36,9 @@ it('shows an event’s numbers before and after it', () => {
     'invited 300 going 12 of 20 can’t make it 8 no answer 280 waitlist 0 topics 6',
   )
   expect(shown({ past: false, topics: 0, leftOver: 2 })).toMatch(/topics 0 left over 2$/)
+  const pool = { going: 6, capacity: 6, waiting: 0, offered: 0 }
+  const pools = { 'in-person': { ...pool, waiting: 3 }, online: pool }
+  expect(shown({ past: false, event: { ...event, pools } })).toContain('waitlist 3')
   expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
   expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
   expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
@@ -120,7 +123,10 @@ it('counts the waitlist only if seats are limited, or someone waits', () => {
       createElement(EventStatistics, { event, past: false, invitees: null, topics: 0, ratings: null }),
     ).includes('waitlist')
   }
-  const pools = { 'in-person': { going: 0, capacity: null }, online: { going: 3, capacity: 5 } }
+  const pools = {
+    'in-person': { going: 0, capacity: null, waiting: 0 },
+    online: { going: 3, capacity: 5, waiting: 0 },
+  }
 
   expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, true, true, true])
 })
