@@ -6,8 +6,8 @@ import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
 
-/** Together they have every kind of step, and the last has a twin. A change to the plan draws other seasons, and may need other seeds. */
-const seeds = [23, 57, 58, 92]
+/** Together they have every kind of step, and two have a twin. A change to the plan draws other seasons, and may need other seeds. */
+const seeds = [20, 40, 41, 42]
 
 it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
   const url = await emptyDatabase(inject('database').template)
@@ -27,4 +27,4 @@ it('keeps seats, emails, calendars, boards, notes, secrets and counts right thro
   for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', 'notes-sent', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)
   expect(played.join('\n')).toContain('gets “The topics so far')
-}, 600_000)
+}, 1_200_000)

@@ -124,7 +124,7 @@ it('names only guests who agreed, gives topics no author, and shows no avatars u
   expect((await getTopicsAndGuests(visitor, event.id)).showsAvatars).toBe(false)
   const { board } = await getTopicsAndGuests(await aMember('Olive', 'organizer'), eventId)
   expect(board?.topics.map((topic) => Object.keys(topic).join())).toEqual([
-    'id,title,votes,mine',
-    'id,title,votes,mine',
+    'id,title,position,votes,mine',
+    'id,title,position,votes,mine',
   ])
 })
