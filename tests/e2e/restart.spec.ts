@@ -39,6 +39,8 @@ for (const [how, signal] of [
 ] as const) {
   test(`${how} during an event keeps the unsent note and the end of the timebox`, async () => {
     const { id, slug } = await site.meeting(`A timebox and ${how}`)
+    // Online, the vote would stop waiting for both people if the restart took a minute.
+    await site.rows(`UPDATE "Event" SET mode = 'in-person', place = 'Room 1' WHERE id = $1`, id)
     const send = async (command: object) => {
       const answer = await moderator.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...command } })
       expect(answer.status()).toBe(200)
@@ -49,7 +51,7 @@ for (const [how, signal] of [
     await guest.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Grace' } })
     await guest.goto(`/events/${slug}/board`)
     await expect(guest.locator('.connection.on')).toBeVisible()
-    // Who was connected is saved every ten seconds, and counts after the restart.
+    // Who was connected is saved every ten seconds.
     const seen = () => site.rows('SELECT 1 FROM "Participant" WHERE "boardId" = $1 AND "seenAt" IS NOT NULL', id)
     await expect.poll(async () => (await seen()).length, { timeout: 30_000 }).toBe(1)
     await site.rows(
