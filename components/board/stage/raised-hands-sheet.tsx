@@ -27,9 +27,11 @@ export function RaisedHandsSheet({ close }: { close: () => void }): ReactNode {
       <ol className="people hands">
         {hands.map((person) => (
           <li key={person.id}>
-            <PersonName person={person} />
-            <OnCallBadge id={person.id} iconOnly />
-            <PersonStatus id={person.id} fresh={runs} />
+            <div className="person-facts min-w-0 flex-[1_1_7rem]">
+              <PersonName person={person} />
+              <OnCallBadge id={person.id} iconOnly />
+              <PersonStatus id={person.id} fresh={runs} />
+            </div>
             {runs ? <RaisedHandButtons topicId={topicId} person={person} close={close} /> : null}
           </li>
         ))}
