@@ -10,7 +10,7 @@ type Props = {
   email: string | null
   /** Whether the viewer has no session on a site for members only. The form would refuse them. */
   isOutsider: boolean
-  variant: 'primary' | 'secondary'
+  variant: 'primary' | 'secondary' | 'quiet'
 }
 
 export function EmailMyLinkButton({ slug, email, isOutsider, variant }: Props): ReactNode {

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
+import { EmailMyLinkButton } from '#components/events/email-my-link-button.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/invitations/view'
@@ -103,12 +103,5 @@ function WayToMyRsvp({ slug, email, variant, isOutsider }: WayToMyRsvpProps): Re
       </ButtonLink>
     )
 
-  return (
-    <form method="post" action={paths.api.rsvpLink(slug)}>
-      <input type="hidden" name="email" value={email} />
-      <SubmitButton variant={variant} wide>
-        {t('Email me my link')}
-      </SubmitButton>
-    </form>
-  )
+  return <EmailMyLinkButton slug={slug} email={email} variant={variant} isOutsider={false} />
 }

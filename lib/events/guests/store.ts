@@ -6,8 +6,9 @@ import { alphabeticalSql } from '#lib/db/site-language'
 import { attendanceCount, guestAttended, hasCheckIns } from '#lib/events/attendance/store'
 import { walkIns } from '#lib/events/attendance/store-walk-ins'
 import { isStillComing } from '#lib/events/reminders/store'
+import { isWaitingSql } from '#lib/events/seats-and-waitlist/store-rsvp-updates'
 import { joinPersonVisibleToViewerSql } from '#lib/events/store-guest-names'
-import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/store-guest-state-sql'
+import { awaitsApprovalSql, guestStateSql } from '#lib/events/store-guest-state-sql'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
 import {
   type GuestListFilter,
@@ -43,7 +44,7 @@ function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql 
   if (show === 'absent')
     return Prisma.sql`r."status" = 'going' AND NOT ${guestAttended}
       AND (SELECT ${hasCheckIns} FROM "Event" e WHERE e."id" = ${eventId}::uuid)`
-  if (show === 'waitlisted') return Prisma.sql`(${onWaitlistSql('r')} OR r."wantedMode" IS NOT NULL)`
+  if (show === 'waitlisted') return isWaitingSql('r')
   return Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 

@@ -7,8 +7,11 @@ import type { SeatMode } from '#lib/events/schema'
 import { onWaitlistSql } from '#lib/events/store-guest-state-sql'
 import type { SeatStatus } from './rules.ts'
 
-/** SQL: whether RSVP `q` is on the waitlist, or waits to switch between in person and online. */
-export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlistSql('q')} OR q."wantedMode" IS NOT NULL)`
+/** SQL: whether this RSVP is on the waitlist, or waits to switch between in person and online. */
+export const isWaitingSql = (rsvp: 'q' | 'r'): Prisma.Sql =>
+  Prisma.sql`(${onWaitlistSql(rsvp)} OR ${Prisma.raw(rsvp)}."wantedMode" IS NOT NULL)`
+
+export const isWaiting: Prisma.Sql = isWaitingSql('q')
 
 /** SQL: whether RSVP `q` has a seat offer that the guest hasn't accepted yet. */
 export const isOffered: Prisma.Sql = Prisma.sql`q."offeredUntil" IS NOT NULL`
