@@ -5,13 +5,14 @@ import { release } from '#tests/bench/clone'
 import { arrivalsPerSecond, timeArrivals, timeInvited } from '#tests/bench/invited'
 import { runLoad } from '#tests/bench/load'
 import { addMembers, addOrganizer } from '#tests/bench/members'
-import { inTurn, pairOf } from '#tests/bench/numbers'
+import { inTurn, pairOf, type Run } from '#tests/bench/numbers'
 import { openRelease, releaseNote } from '#tests/bench/release'
 import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Asked, row } from '#tests/bench/table'
 
 /** Our site, and the earlier release if it is available. */
 type Sites = { ours: Site; old: Site | null }
+type SignedInPage = { path: string; contains: string; cookie: string }
 type Arrival = (bench: Bench, sites: Sites) => Promise<Findings>
 
 const zipped = { 'accept-encoding': 'gzip' }
@@ -87,27 +88,34 @@ export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findi
   }
 }
 
+/** Warms up a page of someone who is signed in. Returns a run of requests for it. */
+async function warmedUp({ size }: Bench, site: Site, { path, contains, cookie }: SignedInPage): Promise<Run> {
+  const page = { port: site.port, path, contains, headers: { ...zipped, cookie }, clients: size.connections }
+  await runLoad({ kind: 'pages', ...page, seconds: 4 * size.warmUpSeconds })
+
+  return () => runLoad({ kind: 'pages', ...page, seconds: 2 * size.seconds })
+}
+
+/** Returns a run in which a member requests the next event's page. */
+export async function eventPageOfMember(bench: Bench, site: Site): Promise<Run> {
+  const { id, slug } = await nextMeeting(site)
+  const [cookie = ''] = await addMembers(site, id, 1)
+
+  return warmedUp(bench, site, { path: paths.event(slug), contains: 'Member 1', cookie })
+}
+
 /** The event page of a member and Organize's home, which are rendered each time. */
 export async function members(bench: Bench, { ours, old }: Sites): Promise<Findings> {
   bench.say('crowd: members')
-  const { connections: clients, rounds, seconds, warmUpSeconds } = bench.size
+  const { connections: clients, rounds } = bench.size
   // With a limit of the operator's, the site leaves garbage collection as Node has it.
   const roomy = await openSite(bench, undefined, { settings: { NODE_OPTIONS: '--max-old-space-size=4096' } })
-  const warmedUp = async (site: Site, path: string, contains: string, cookie: string) => {
-    const page = { port: site.port, path, contains, headers: { ...zipped, cookie } }
-    await runLoad({ kind: 'pages', ...page, clients, seconds: 4 * warmUpSeconds })
-    return () => runLoad({ kind: 'pages', ...page, clients, seconds: 2 * seconds })
-  }
-  const eventPage = async (site: Site) => {
-    const { id, slug } = await nextMeeting(site)
-    const [cookie = ''] = await addMembers(site, id, 1)
-    return warmedUp(site, paths.event(slug), 'Member 1', cookie)
-  }
+  const organize = { path: paths.organize(), contains: 'Next event', cookie: await addOrganizer(ours) }
   const sides = {
-    ours: await eventPage(ours),
-    organize: await warmedUp(ours, paths.organize(), 'Next event', await addOrganizer(ours)),
-    roomy: await eventPage(roomy),
-    old: old ? await eventPage(old) : none,
+    ours: await eventPageOfMember(bench, ours),
+    organize: await warmedUp(bench, ours, organize),
+    roomy: await eventPageOfMember(bench, roomy),
+    old: old ? await eventPageOfMember(bench, old) : none,
   }
   const found = await inTurn(rounds, sides)
   const beside = (side: keyof typeof sides) => pairOf('perSecond', found.ours, found[side])

@@ -17,10 +17,12 @@ export type Pair = { ours: number; yardstick: number }
 /** Figures of one run, by name. */
 export type Figures = Readonly<Record<string, number>>
 
+export type Run = () => Promise<Figures>
+
 /** Runs all sides alternately, so that other load on the machine affects them equally. Returns medians. */
 export async function inTurn<Side extends string>(
   rounds: number,
-  sides: Readonly<Record<Side, () => Promise<Figures>>>,
+  sides: Readonly<Record<Side, Run>>,
 ): Promise<Record<Side, Figures>> {
   const runs = new Map<Side, Figures[]>()
   const names = Object.keys(sides) as Side[]

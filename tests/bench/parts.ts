@@ -3,6 +3,7 @@ import { measureBoard } from '#tests/bench/board'
 import { measureBytes } from '#tests/bench/bytes'
 import { measureCrowd } from '#tests/bench/crowd'
 import { measureEvents } from '#tests/bench/events'
+import { measureHeap } from '#tests/bench/heap'
 import { measureImport } from '#tests/bench/import'
 import { measureLibrary } from '#tests/bench/library'
 import { measureNavigation } from '#tests/bench/navigation'
@@ -20,6 +21,7 @@ export const parts: Readonly<Record<string, Part>> = {
   crowd: measureCrowd,
   bytes: measureBytes,
   board: measureBoard,
+  heap: measureHeap,
   screens: measureScreens,
   statements: measureStatements,
   search: measureSearch,

@@ -47,7 +47,7 @@ async function voting(bench: Bench, site: Site): Promise<{ run(): Promise<Figure
 }
 
 /** Random moments, since evenly spread clicks would never wait for each other. */
-function momentsOf(people: number): number[] {
+export function momentsOf(people: number): number[] {
   const chance = new Chance(1)
   return Array.from({ length: people * VOTES }, () => chance.next()).toSorted((one, other) => one - other)
 }
