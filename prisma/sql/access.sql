@@ -1,4 +1,4 @@
--- Tells all servers to read again whether the site is for members only (lib/db/site-access.ts).
+-- Tells all servers to read again whether the site is for members only (lib/auth/site-access.ts).
 CREATE FUNCTION access_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM pg_notify('quorum_access', '');

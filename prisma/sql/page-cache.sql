@@ -1,4 +1,4 @@
--- Tells all servers to invalidate their page cache (lib/http/server/page-cache.ts). PostgreSQL sends one notification per
+-- Tells all servers to invalidate their page cache (lib/http/cache/page-cache.ts). PostgreSQL sends one notification per
 -- transaction, however many statements it has.
 CREATE FUNCTION pages_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

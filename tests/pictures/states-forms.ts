@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { outagePage } from '#lib/http/server/outage-page'
+import { outagePage } from '#lib/http/response/outage-page'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { long } from '#tests/pictures/scenes'

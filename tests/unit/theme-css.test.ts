@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { renderEmbedPage } from '#lib/events/lists/view-embed'
 import { staticStylesheetOf } from '#lib/export/community/view-stylesheet'
-import { outagePage } from '#lib/http/server/outage-page'
+import { outagePage } from '#lib/http/response/outage-page'
 import { defaultSite } from '#lib/site/view-default-site'
 
 const frame = (theme: string | null) =>

@@ -3,7 +3,7 @@ import type { Liveness } from '#lib/db/liveness-check'
 import { StuckConnections } from '#lib/db/stuck-connections'
 import type { RequestContext } from '#lib/http/request-context'
 import { log } from '#lib/log'
-import { sendOutagePage } from './send-outage-page.ts'
+import { sendOutagePage } from '#lib/http/response/send-outage-page'
 import { isStopping } from './shutdown-flag.ts'
 
 /** With one pause and the four seconds of a check, this leaves four of ten seconds for a busy server and the browser. */

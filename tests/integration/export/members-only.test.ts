@@ -3,7 +3,7 @@ import { unzipSync, zipSync } from 'fflate'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
 import { z } from 'zod'
 import { db } from '#lib/db/client'
-import { waitForAllServers } from '#lib/db/site-access'
+import { waitForAllServers } from '#lib/auth/site-access'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
@@ -16,7 +16,7 @@ import { aMember, anEvent, aPerson, codeOf, valued } from '#tests/support/factor
 
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
-vi.mock('#lib/db/site-access', async (original) => ({ ...(await original<object>()), waitForAllServers: vi.fn() }))
+vi.mock('#lib/auth/site-access', async (original) => ({ ...(await original<object>()), waitForAllServers: vi.fn() }))
 afterEach(() => vi.mocked(waitForAllServers).mockReset())
 
 const theirSettings = { access: 'members', memberDomains: ['staff.example.org'] } as const

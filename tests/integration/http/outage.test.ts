@@ -5,7 +5,7 @@ import { boardDb, db, type Tx, transaction } from '#lib/db/client'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { runActionAs } from '#lib/http/run-server-action'
-import { outagePage } from '#lib/http/server/outage-page'
+import { outagePage } from '#lib/http/response/outage-page'
 import { newId } from '#lib/ids'
 import { allowOutageLog } from '#tests/support/strict-log'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { leaseMs } from '#lib/db/site-access'
+import { leaseMs } from '#lib/auth/site-access'
 import { setUpCommunity } from '#lib/sample/community-setup'
 import { newCommunity } from '#lib/sample/schema'
 import { saveSiteSettings } from '#lib/site/commands'

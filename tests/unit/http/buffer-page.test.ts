@@ -1,9 +1,9 @@
 import { IncomingMessage, ServerResponse } from 'node:http'
 import { Socket } from 'node:net'
 import { expect, it } from 'vitest'
-import { bufferPage } from '#lib/http/server/buffer-page'
-import { correctNextErrorStatuses } from '#lib/http/server/next-error-statuses'
-import { outagePage } from '#lib/http/server/outage-page'
+import { bufferPage } from '#lib/http/response/buffer-page'
+import { correctNextErrorStatuses } from '#lib/http/response/next-error-statuses'
+import { outagePage } from '#lib/http/response/outage-page'
 
 const contextOf = (response: ServerResponse) => ({ response, address: '', loopback: false, nonce: 'x' })
 

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { isOffPath, isOpenPath, isPagePath } from '#lib/http/server/gate-paths'
+import { isOffPath, isOpenPath, isPagePath } from '#lib/http/gate/open-paths'
 import { openToStrangers } from '#tests/support/roles/open-to-strangers'
 
 const files = globSync(['app/**/{page.tsx,route.ts}', 'app/manifest.ts']).map((file) => file.replace(/^app\//, ''))

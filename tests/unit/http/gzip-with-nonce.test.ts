@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { NonceText } from '#lib/http/server/gzip-with-nonce'
+import { NonceText } from '#lib/http/cache/gzip-with-nonce'
 
 const [old, fresh] = ['b2xkIG9sZCBvbGQgb2xkIQ==', 'ZnJlc2ggZnJlc2ggZnJlcw==']
 

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { cookieName } from '#lib/auth/cookies'
-import { maxCachedPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/server/page-cache'
+import { maxCachedPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/cache/page-cache'
 import { useEnv } from '#tests/support/env'
 
 /** Not UTF-8, and with the nonce's letters. */

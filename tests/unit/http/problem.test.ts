@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { problemResponse } from '#lib/http/handler/problem-response'
+import { problemResponse } from '#lib/http/response/problem-response'
 
 it('has the message in detail, and in title for programs that read only that', async () => {
   const fields = { email: ['Not that one.'] }

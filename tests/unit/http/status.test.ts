@@ -1,7 +1,7 @@
 import { type IncomingMessage, ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import type { RequestContext } from '#lib/http/request-context'
-import { correctNextErrorStatuses } from '#lib/http/server/next-error-statuses'
+import { correctNextErrorStatuses } from '#lib/http/response/next-error-statuses'
 
 function answerTo(headers: Record<string, string>, known: Partial<RequestContext> = {}) {
   const request = { method: 'POST', url: '/settings', headers } as unknown as IncomingMessage

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
-import { closeIfBodyUnread } from '#lib/http/server/close-on-unread-body'
+import { closeIfBodyUnread } from '#lib/http/response/close-on-unread-body'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {

@@ -16,7 +16,7 @@ import { getRsvpLinkPageData, type RsvpLinkView } from '#lib/events/pages/querie
 import { rsvpOutcomeOf } from '#lib/events/rsvp/view-outcome'
 import { callLinkHintForViewer } from '#lib/events/venue/api'
 import { currentActor } from '#lib/http/current-request'
-import { statusOf } from '#lib/http/handler/problem-response'
+import { statusOf } from '#lib/http/response/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'

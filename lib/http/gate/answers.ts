@@ -10,9 +10,9 @@ import { headerOf, isApiUrl, pathOf, webHeadersOf } from '#lib/http/request-url-
 import { log } from '#lib/log'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { errorBodyFor, type SentForm, signInFirstBodyFor } from './error-and-redirect-pages.ts'
-import { isPagePath } from './gate-paths.ts'
-import { sendOutagePage } from './send-outage-page.ts'
+import { errorBodyFor, type SentForm, signInFirstBodyFor } from '#lib/http/response/error-and-redirect-pages'
+import { isPagePath } from './open-paths.ts'
+import { sendOutagePage } from '#lib/http/response/send-outage-page'
 
 // The gate's own answers. Each depends only on the request, so none tells whether an address exists.
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { leaseMs, RememberedAccess } from '#lib/db/site-access'
+import { leaseMs, RememberedAccess } from '#lib/auth/site-access'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())

@@ -2,13 +2,13 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { actorOfToken, bearerToken } from '#lib/auth/access-token'
 import { readCookie } from '#lib/auth/cookies'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { isSiteClosed } from '#lib/db/site-access'
+import { isSiteClosed } from '#lib/auth/site-access'
 import { env } from '#lib/env'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import { paths } from '#lib/paths'
-import { sendNotFound, sendSignInFirst, sendUnavailable } from './gate-answers.ts'
-import { isOffPath, isOpenPath } from './gate-paths.ts'
+import { sendNotFound, sendSignInFirst, sendUnavailable } from './answers.ts'
+import { isOffPath, isOpenPath } from './open-paths.ts'
 
 // The one gate of a site for members only. Every request passes it before the page cache and any route, also those that
 // the site sends to itself. See docs/internals.md.

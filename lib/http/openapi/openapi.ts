@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { isOpenPath } from '#lib/http/server/gate-paths'
+import { isOpenPath } from '#lib/http/gate/open-paths'
 import { describeAccess, securitySchemes } from './api-access.ts'
-import type { Files, Operation, Refusals } from './api-operation.ts'
-import { bodyLimitOf } from './body-limit.ts'
-import { problemType } from './problem-response.ts'
+import type { Files, Operation, Refusals } from '#lib/http/handler/api-operation'
+import { bodyLimitOf } from '#lib/http/handler/body-limit'
+import { problemType } from '#lib/http/response/problem-response'
 
 // Not translated in this file: the API’s document is English.
 

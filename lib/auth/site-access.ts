@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { SiteAccess } from '#lib/db/generated/client'
 import { hasReceivedAllNotifications, listen } from '#lib/realtime/notify-and-listen'
 import { singleton } from '#lib/singleton'
-import { db, type Tx } from './client.ts'
+import { db, type Tx } from '#lib/db/client'
 
 // A server remembers whether the site is for members only, so that a request needs no statement to find out. A
 // notification makes it forget. Since a stalled connection would deliver none, the memory is a lease: it holds for one

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
-import { problemType, serializeProblemJson, statusOf } from '#lib/http/handler/problem-response'
+import { problemType, serializeProblemJson, statusOf } from './problem-response.ts'
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'

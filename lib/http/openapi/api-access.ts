@@ -1,5 +1,5 @@
 import { cookieName } from '#lib/auth/cookies'
-import type { Access, Operation } from './api-operation.ts'
+import type { Access, Operation } from '#lib/http/handler/api-operation'
 
 // Not translated in this file: the API’s document is English.
 

@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http'
-import { isSiteClosed } from '#lib/db/site-access'
+import { isSiteClosed } from '#lib/auth/site-access'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/notify-and-listen'
 import { findMemberId, hasNoCredentials } from './gate.ts'
