@@ -16,25 +16,14 @@ export class Prefetcher {
    * Lets the router use what is fetched ahead, until this browser sends a change, of which `onChange` hears too. Returns
    * a function that stops it.
    */
-  start(onChange?: OnChange): () => void {
+  start(onChange: OnChange = () => undefined): () => void {
     const pages = new PrefetchedPages()
     const plainFetch = window.fetch.bind(window)
     this.#fetchPage = (url) => pages.add(url, plainFetch)
-
-    window.fetch = (input, init) => {
-      const prefetched = input instanceof URL ? pages.take(input) : null
-      if (!prefetched) return plainFetch(input, init)
-
-      return prefetched.then((answer) => answer ?? plainFetch(input, init))
-    }
-    const stopWatching = watchOwnChanges((request) => {
-      pages.discardAll()
-      onChange?.(request)
-    })
+    const stopWatching = watchOwnChanges(onChange, pages)
 
     return () => {
       stopWatching()
-      window.fetch = plainFetch
       this.#fetchPage = null
     }
   }

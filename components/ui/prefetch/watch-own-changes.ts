@@ -1,20 +1,27 @@
+import type { PrefetchedPages } from './prefetched-pages.ts'
+import { wrapFetch } from './wrap-fetch.ts'
+
 /** `request` is given if this tab has just sent it. */
 export type OnChange = (request?: Promise<unknown>) => void
 
 /**
- * Calls `onChange` when this browser sends a change, in any tab, and when that request ends.
- * It wraps `fetch`, which server actions use too, so that no feature has to report its changes. Returns a function that
- * stops watching.
+ * Calls `onChange` when this browser sends a change, in any tab, and when that request ends, so that no feature has to
+ * report its changes. The router may use `pages` until a change discards them. Returns a function that stops watching.
  */
-export function watchOwnChanges(onChange: OnChange): () => void {
+export function watchOwnChanges(onChange: OnChange, pages?: PrefetchedPages): () => void {
   let isWatching = true
   const otherTabs = openChannel()
-  otherTabs?.addEventListener('message', () => onChange())
+  otherTabs?.addEventListener('message', () => noteChange())
+
+  function noteChange(request?: Promise<unknown>): void {
+    pages?.discardAll()
+    onChange(request)
+  }
 
   function report(request?: Promise<unknown>): void {
     if (!isWatching) return
 
-    onChange(request)
+    noteChange(request)
     otherTabs?.postMessage(null)
   }
 
@@ -23,20 +30,12 @@ export function watchOwnChanges(onChange: OnChange): () => void {
     if (target instanceof HTMLFormElement && target.getAttribute('method')?.toUpperCase() === 'POST') report()
   }
 
-  const plainFetch = window.fetch
-  window.fetch = (input, init) => {
-    const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
-    if (['GET', 'HEAD'].includes(method.toUpperCase())) return plainFetch(input, init)
-
-    const request = plainFetch(input, init).finally(report)
-    report(request)
-    return request
-  }
+  const unwrapFetch = wrapFetch(report, pages)
   window.addEventListener('submit', reportPostedForm, true)
 
   return () => {
     isWatching = false
-    window.fetch = plainFetch
+    unwrapFetch()
     window.removeEventListener('submit', reportPostedForm, true)
     otherTabs?.close()
   }

@@ -1,0 +1,30 @@
+import type { PrefetchedPages } from './prefetched-pages.ts'
+
+/**
+ * The one wrapper of `fetch`, which Next's router and server actions use too. A read is answered from `pages`, if they
+ * have it. Any other request is a change: `onChange` hears when it is sent, and when it ends. Returns a function that
+ * removes the wrapper.
+ */
+export function wrapFetch(onChange: (request?: Promise<unknown>) => void, pages?: PrefetchedPages): () => void {
+  const plainFetch = window.fetch
+
+  const read: typeof fetch = (input, init) => {
+    const prefetched = input instanceof URL ? pages?.take(input) : null
+    if (!prefetched) return plainFetch(input, init)
+
+    return prefetched.then((answer) => answer ?? plainFetch(input, init))
+  }
+
+  window.fetch = (input, init) => {
+    const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
+    if (['GET', 'HEAD'].includes(method.toUpperCase())) return read(input, init)
+
+    const request = plainFetch(input, init).finally(onChange)
+    onChange(request)
+    return request
+  }
+
+  return () => {
+    window.fetch = plainFetch
+  }
+}
