@@ -1,12 +1,12 @@
 import type { IncomingMessage } from 'node:http'
+import { isApiPath } from '#lib/path-classes'
 
 export function pathOf(url: string): string {
   return url.split('?')[0] ?? ''
 }
 
 export function isApiUrl(url: string): boolean {
-  const path = pathOf(url)
-  return path === '/api' || path.startsWith('/api/')
+  return isApiPath(pathOf(url))
 }
 
 /** Whether the body is multipart, as in the form of a server action. */

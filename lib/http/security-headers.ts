@@ -1,4 +1,4 @@
-import { paths } from '#lib/paths'
+import { isEmbeddablePath, isReachedFromEmbed } from '#lib/path-classes'
 
 /**
  * The Content-Security-Policy of a page. Inline scripts and style elements need the nonce; style attributes are allowed,
@@ -34,29 +34,17 @@ export const nonPagePolicy =
 export const embedPolicy =
   "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"
 
-/** Whether scripts of any origin may read this path (CORS). True for the public feeds and the list of events. */
-export function allowsAnyOrigin(path: string): boolean {
-  return [paths.calendar(), paths.atomFeed(), paths.jsonFeed(), '/api/events'].includes(path)
-}
-
-/** The paths of pictures that other sites embed, in link previews and webmail. */
-const embeddablePictures =
-  /^\/(?:logo$|(?:pictures|covers|covers\/tables)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
-
 /** The Cross-Origin-Resource-Policy: other sites may embed only pictures, and `/embed`. */
 export function crossOriginResourcePolicyOf(path: string): 'same-origin' | 'cross-origin' {
-  return embeddablePictures.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
+  return isEmbeddablePath(path) ? 'cross-origin' : 'same-origin'
 }
-
-/** The pages that `/embed` links to, and the routes that take their RSVP and subscription forms. */
-const reachedFromEmbed = /^\/(?:events(?:\/[^/]+)?|subscribe|api\/events\/[^/]+\/rsvps|api\/subscriptions)$/
 
 /**
  * The Cross-Origin-Opener-Policy for a path. It is relaxed for pages reached from `/embed`: a tab opened from a
  * sandboxed iframe inherits the sandbox, and then refuses every response whose policy is `same-origin`.
  */
 export function crossOriginOpenerPolicyOf(path: string): 'same-origin' | 'unsafe-none' {
-  return reachedFromEmbed.test(path) ? 'unsafe-none' : 'same-origin'
+  return isReachedFromEmbed(path) ? 'unsafe-none' : 'same-origin'
 }
 
 export function securityHeaders(https: boolean): [string, string][] {

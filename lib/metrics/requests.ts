@@ -1,7 +1,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { internalClientAddress } from '#lib/http/internal-request'
-import { isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
+import { pathOf } from '#lib/http/request-url-and-headers'
+import { isApiPath, isBoardCommandsPath, isBoardStreamPath, isNextPath } from '#lib/path-classes'
 import { sharedMetrics } from './prometheus-metrics.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */
@@ -26,9 +27,10 @@ function requestKindOf({
   method,
   url = '/',
 }: IncomingMessage): 'stream' | 'command' | 'api' | 'static' | 'form' | 'page' {
-  const [, onBoard] = /^\/api\/boards\/[^/]+\/(stream|commands)$/.exec(pathOf(url)) ?? []
-  if (onBoard) return onBoard === 'stream' ? 'stream' : 'command'
-  if (isApiUrl(url)) return 'api'
-  if (url.startsWith('/_next/')) return 'static'
+  const path = pathOf(url)
+  if (isBoardStreamPath(path)) return 'stream'
+  if (isBoardCommandsPath(path)) return 'command'
+  if (isApiPath(path)) return 'api'
+  if (isNextPath(path)) return 'static'
   return method === 'POST' ? 'form' : 'page'
 }

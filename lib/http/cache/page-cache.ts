@@ -5,25 +5,20 @@ import type { Theme } from '#lib/http/color-themes'
 import { matchesEtag } from '#lib/http/feed-response'
 import { hasInvitationCookie } from '#lib/http/invitation-cookie'
 import type { RequestContext } from '#lib/http/request-context'
-import { acceptsEncoding } from '#lib/http/request-url-and-headers'
+import { acceptsEncoding, pathOf } from '#lib/http/request-url-and-headers'
 import { themeOf } from '#lib/http/theme-cookie'
+import { isCachedPagePath, isDrawnPicturePath } from '#lib/path-classes'
 import { isTrackingParameter } from '#lib/tracking'
 import { NonceText } from './gzip-with-nonce.ts'
-
-/** The paths of the pages to cache: home, events, notes and the library. Links from other sites lead to these. */
-const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
-
-/** The paths of cached pictures, which are the same for everyone: generated covers, email covers, link previews. */
-const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|about\/|embed\/)?picture\.png)$/
 
 /**
  * The path under which this URL's response is cached. Null if the path is not cacheable, or if the URL has any query
  * parameter that a route may read. None reads tracking parameters or a picture's version, so these share one entry.
  */
 function cachedPathOf(url: string): { path: string; isPicture: boolean } | null {
-  const [path = ''] = url.split('?', 1)
-  const isPicture = picturePaths.test(path)
-  if (!isPicture && !pagePaths.test(path)) return null
+  const path = pathOf(url)
+  const isPicture = isDrawnPicturePath(path)
+  if (!isPicture && !isCachedPagePath(path)) return null
 
   const isIgnored = (name: string) => isTrackingParameter(name) || (isPicture && name === 'v')
   return [...new URLSearchParams(url.slice(path.length)).keys()].every(isIgnored) ? { path, isPicture } : null

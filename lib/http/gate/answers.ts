@@ -7,12 +7,12 @@ import { badTokenError, checkOrigin } from '#lib/http/handler/handle-json-route'
 import { bodyKind, readBody } from '#lib/http/handler/read-request-body'
 import type { RequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf, webHeadersOf } from '#lib/http/request-url-and-headers'
+import { errorBodyFor, type SentForm, signInFirstBodyFor } from '#lib/http/response/error-and-redirect-pages'
+import { sendOutagePage } from '#lib/http/response/send-outage-page'
 import { log } from '#lib/log'
+import { isPagePath } from '#lib/path-classes'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { errorBodyFor, type SentForm, signInFirstBodyFor } from '#lib/http/response/error-and-redirect-pages'
-import { isPagePath } from './open-paths.ts'
-import { sendOutagePage } from '#lib/http/response/send-outage-page'
 
 // The gate's own answers. Each depends only on the request, so none tells whether an address exists.
 

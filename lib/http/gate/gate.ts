@@ -6,12 +6,14 @@ import { isSiteClosed } from '#lib/auth/site-access'
 import { env } from '#lib/env'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
+import { beforeHeaders } from '#lib/http/response/patches'
+import { isOffPath } from '#lib/path-classes'
 import { paths } from '#lib/paths'
 import { sendNotFound, sendSignInFirst, sendUnavailable } from './answers.ts'
-import { isOffPath, isOpenPath } from './open-paths.ts'
+import { isOpenPath } from './open-paths.ts'
 
-// The one gate of a site for members only. Every request passes it before the page cache and any route, also those that
-// the site sends to itself. See docs/internals.md.
+// The one gate of a site for members only. Every request but that for a static file passes it before the page cache and
+// any route, also one that the site sends to itself. See docs/internals.md.
 
 /** Why a request may go on: it needs no member on any site, the site is public, or it is a member's. Or it may not. */
 export type GateResult = 'open' | 'public-site' | 'member' | 'answered'
@@ -71,13 +73,9 @@ export async function findMemberId(request: IncomingMessage): Promise<string | n
 
 /** Keeps the answer out of shared caches, by rewriting the Cache-Control that its route has set. */
 function keepPrivate(response: ServerResponse): void {
-  const { writeHead } = response
-
-  response.writeHead = (...args: unknown[]) => {
+  beforeHeaders(response, () => {
     const directives = String(response.getHeader('cache-control') ?? 'no-store').split(',')
     const kept = directives.map((one) => one.trim()).filter((one) => !/^(?:public|private|s-maxage)/.test(one))
     response.setHeader('Cache-Control', ['private', ...kept].join(', '))
-
-    return Reflect.apply(writeHead, response, args)
-  }
+  })
 }

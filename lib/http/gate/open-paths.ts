@@ -1,6 +1,4 @@
-import { isApiUrl } from '#lib/http/request-url-and-headers'
-
-// What the gate of a site for members only knows about addresses. Whatever `isOpenPath` doesn't list needs a member.
+// What a stranger may request on a site for members only. Whatever `isOpenPath` doesn't list needs a member.
 
 /**
  * `*` is one segment of letters, digits, `_`, `.` and `-`. Nothing is decoded, so Next can't read a listed path as
@@ -73,16 +71,3 @@ const withOwnSecret = [
 
 /** Whether a stranger may request this path. */
 export const isOpenPath = matcherOf([...signingIn, ...policies, ...aroundEveryPage, ...operating, ...withOwnSecret])
-
-/** What is made for the public, and so doesn't exist even for members: feeds, the embed and link previews. */
-const offPaths =
-  /^\/(?:calendar\.ics|feed\.(?:xml|json)|sitemap\.xml|embed|(?:(?:events|notes)\/[^/]+\/|about\/|embed\/)?picture\.png)$/
-
-export const isOffPath = (path: string): boolean => offPaths.test(path)
-
-const otherFilePaths = /^\/(?:(?:covers|pictures)\/[^/]+|events\/[^/]+\/calendar\.ics)$/
-
-/** Whether this is the path of a page, which leads a stranger to the sign-in, rather than of a file or the API. */
-export function isPagePath(path: string): boolean {
-  return !isApiUrl(path) && !isOffPath(path) && !otherFilePaths.test(path)
-}

@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import type { RequestContext } from '#lib/http/request-context'
+import { bufferBody, onFlushHeaders } from './patches.ts'
 import { sendOutagePage } from './send-outage-page.ts'
 
 /**
@@ -8,15 +9,15 @@ import { sendOutagePage } from './send-outage-page.ts'
  */
 export function bufferPage(context: RequestContext): void {
   const { response } = context
-  const { flushHeaders } = response
+
   // Next calls `flushHeaders` before the first chunk, after it has set Content-Type and set up compression.
-  response.flushHeaders = () => {
+  onFlushHeaders(response, (flushHeaders) => {
     const type = String(response.getHeader('content-type'))
     if (type.startsWith('text/x-component') && response.req.method === 'GET') return holdRouterAnswer(context)
 
     if (type.startsWith('text/html')) bufferHtml(response)
-    flushHeaders.call(response)
-  }
+    flushHeaders()
+  })
 }
 
 function bufferHtml(response: ServerResponse): void {
@@ -38,22 +39,6 @@ function holdRouterAnswer(context: RequestContext): void {
     else response.statusCode = statusCode
 
     return body
-  })
-}
-
-function bufferBody(response: ServerResponse, prepare: (body: Buffer) => Buffer): void {
-  const { write, end } = response
-  const chunks: Buffer[] = []
-  Object.assign(response, {
-    write: (chunk: Uint8Array | string) => chunks.push(Buffer.from(chunk)) > 0,
-    flush: () => undefined,
-    end: (...last: Parameters<ServerResponse['end']>) => {
-      Object.assign(response, { write, end })
-      const body = prepare(Buffer.concat(chunks))
-
-      response.write(body)
-      return response.end(...last)
-    },
   })
 }
 

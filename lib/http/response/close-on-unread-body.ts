@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { beforeEnd, beforeHeaders } from './patches.ts'
 
 /**
  * How many bytes of an unread request body we read and discard, and for how many ms. The size is the most that a proxy
@@ -15,20 +16,15 @@ const maxDrainMs = 2_000
 export function closeIfBodyUnread(request: IncomingMessage, response: ServerResponse): void {
   const { headers } = request
   if (headers['transfer-encoding'] === undefined && !Number(headers['content-length'])) return
-  const writeHead = response.writeHead.bind(response)
-  const end = response.end.bind(response)
+
   const close = () => {
     if (!request.complete && !response.headersSent) response.setHeader('Connection', 'close')
   }
-  response.writeHead = ((...all: Parameters<typeof writeHead>) => {
+  beforeHeaders(response, close)
+  beforeEnd(response, () => {
     close()
-    return writeHead(...all)
-  }) as typeof response.writeHead
-  response.end = ((...all: Parameters<typeof end>) => {
-    close()
-    void drainBody(request).then(() => end(...all))
-    return response
-  }) as typeof response.end
+    return drainBody(request)
+  })
 }
 
 async function drainBody(request: IncomingMessage): Promise<void> {

@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
-import { problemType, serializeProblemJson, statusOf } from './problem-response.ts'
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
@@ -8,6 +7,7 @@ import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { problemType, serializeProblemJson, statusOf } from './problem-response.ts'
 
 function describeWait(seconds: number): string {
   if (seconds >= 3_600) return t('It should work again in an hour.')
@@ -108,10 +108,20 @@ export async function withErrorPage(request: Request, answer: Response, sent?: S
   return htmlResponse(errorPageHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
 }
 
-/** For errors that don't come from a route: a page for browsers, problem+json under /api, and otherwise plain text. */
+/** An error that doesn't come from a route. `allow` is the value of the Allow header. */
+export type HttpError = { status: number; code: string; message: string; allow?: string }
+
+export function methodNotAllowed(allowed: readonly string[]): Required<HttpError> {
+  const allow = allowed.join(', ')
+  const message = t('This address takes {methods} only.', { methods: allow })
+
+  return { status: 405, code: 'no-such-method', message, allow }
+}
+
+/** A page for browsers, problem+json under /api, and otherwise plain text. */
 export function errorBodyFor(
   request: IncomingMessage,
-  { status, code, message }: { status: number; code: string; message: string },
+  { status, code, message }: HttpError,
   sent?: SentForm,
 ): { type: string; body: string } {
   if (expectsHtmlPage(request.method, (name) => headerOf(request, name)))

@@ -1,7 +1,7 @@
-import { ServerResponse } from 'node:http'
 import { outageRetrySeconds } from '#lib/db/outage'
 import type { RequestContext } from '#lib/http/request-context'
 import { outagePage } from './outage-page.ts'
+import { sendInstead } from './patches.ts'
 
 /**
  * Answers a request that Next or the page cache may still be working on, unless its answer has begun. Next's router
@@ -18,17 +18,5 @@ export function sendOutagePage({ response, nonce }: RequestContext): void {
     'retry-after': outageRetrySeconds,
   }
 
-  // Node's own methods, because Next's compression and our buffer may have replaced those of this response.
-  Reflect.apply(ServerResponse.prototype.writeHead, response, [503, headers])
-  Reflect.apply(ServerResponse.prototype.end, response, [body])
-
-  discardLaterOutput(response)
-}
-
-/** The render continues when the database does, and Node would throw at its headers and its body. */
-function discardLaterOutput(response: ServerResponse): void {
-  const ignore = () => response
-
-  for (const method of ['setHeader', 'appendHeader', 'removeHeader', 'writeHead', 'flushHeaders', 'write', 'end'])
-    Object.assign(response, { [method]: ignore })
+  sendInstead(response, 503, headers, body)
 }

@@ -4,6 +4,8 @@ import type { Env } from '#lib/env'
 import { bodyTooLargeMessage, largestTextBody } from '#lib/http/handler/body-limit'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request-url-and-headers'
+import { methodNotAllowed } from '#lib/http/response/error-and-redirect-pages'
+import { isNextInternalPath, isStaticFilePath, takesMultipart, takesPatch, takesPictures } from '#lib/path-classes'
 import { t } from '#lib/translation/t'
 import { checkLocalModeHost, checkUrlPath, type Verdict } from './host-and-path-checks.ts'
 
@@ -15,17 +17,11 @@ export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVers
 
 /** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
 export const uploadLimit = 26 * 1024 * 1024
-/** The pages that accept pictures: the settings (for the logo), and the forms of events, series, notes and pages. */
-const uploadPaths =
-  /^\/organize\/(?:settings|events\/(?:new|[^/]+\/(?:edit|notes))|(?:series|library\/entries)\/[^/]+)$/
-/** The API's paths that take PATCH. */
-const patchPaths = /^\/api\/organize\/events\/[^/]+$/
 const pass: Verdict = { go: true }
-const nextErrorPaths = /^\/_(?:error|not-found|global-error)\b/
 
 /** The methods that may reach Next at this URL. A route may take fewer. */
 export function allowedMethodsOf(url: string): string[] {
-  return ['GET', 'HEAD', 'POST', ...(patchPaths.test(pathOf(url)) ? ['PATCH'] : []), 'OPTIONS']
+  return ['GET', 'HEAD', 'POST', ...(takesPatch(pathOf(url)) ? ['PATCH'] : []), 'OPTIONS']
 }
 
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
@@ -40,33 +36,13 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
     if (!('go' in local)) return local
   }
   const path = pathOf(url)
-  if (isNextInternalPath(path, site.dev))
+  const decodedPath = posix.normalize(decodeURIComponent(path).replaceAll('\\', '/'))
+  if (isNextInternalPath(decodedPath, site.dev))
     return { status: 404, code: 'not-found', message: t('We can’t find that page.') }
-  const isFile = path.startsWith('/_next/static/') || site.files.has(path)
-  if (isFile && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
+  if (isStaticFilePath(path, site.files) && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
   if (method !== 'POST' && method !== 'PATCH') return pass
   // Handlers under /api check origin and size themselves (lib/http/handler/handle-json-route.ts).
   return isApiUrl(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
-}
-
-/**
- * Whether a path is internal to Next and must be hidden. Under `/_next/`, production serves only static files. The
- * image optimizer is hidden in development too: it would fetch any URL of this site, and wait forever on a stream.
- */
-function isNextInternalPath(path: string, dev: boolean): boolean {
-  const real = posix.normalize(decodeURIComponent(path).replaceAll('\\', '/'))
-  if (!/^\/_next\b/.test(real)) return nextErrorPaths.test(real)
-  return dev ? real.startsWith('/_next/image') : !real.startsWith('/_next/static/')
-}
-
-function methodNotAllowed(allowed: readonly string[]): Verdict {
-  const allow = allowed.join(', ')
-  return {
-    status: 405,
-    code: 'no-such-method',
-    message: t('This address takes {methods} only.', { methods: allow }),
-    allow,
-  }
 }
 
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
@@ -76,14 +52,11 @@ function checkLocalRequest(request: RequestHead, url: string, host: string, meth
   return { status: 403, code: 'proxied', message }
 }
 
-/** One-click unsubscribe (RFC 8058) and inbound email from mail providers send multipart bodies. */
-const multipartPaths = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
-
 /** Refuses server actions under /api: Next would run one even where no route exists. */
 function checkApiRequest(request: RequestHead, path: string): Verdict {
   if (request.headers['next-action'] !== undefined)
     return { status: 400, code: 'no-action', message: t('There are no server actions here.') }
-  if (!isMultipart(request) || multipartPaths.test(path)) return pass
+  if (!isMultipart(request) || takesMultipart(path)) return pass
   return { status: 415, code: 'unsupported-body', message: t('Please send a form or application/json.') }
 }
 
@@ -97,7 +70,7 @@ function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl 
     }
   const length = header('content-length')
   if (length === null) return { status: 411, code: 'length-required', message: t('Please say how long the body is.') }
-  if ((path === '/welcome' || uploadPaths.test(path)) && isMultipart(request))
+  if (takesPictures(path) && isMultipart(request))
     return Number(length) > uploadLimit
       ? {
           status: 413,

@@ -1,12 +1,10 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
+import type { HttpError } from '#lib/http/response/error-and-redirect-pages'
 import { t } from '#lib/translation/t'
 import { findProxyHeader } from './untrusted-proxy-warning.ts'
 
-export type Verdict =
-  | { go: true }
-  | { redirect: string }
-  | { status: number; code: string; message: string; allow?: string }
+export type Verdict = { go: true } | { redirect: string } | HttpError
 
 const pass: Verdict = { go: true }
 

@@ -5,6 +5,7 @@ import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, gzip } from 'node:zlib'
 import { acceptsEncoding, pathOf } from '#lib/http/request-url-and-headers'
+import { isBuildFilePath } from '#lib/path-classes'
 
 // Not translated in this file: it answers requests for scripts and styles.
 
@@ -19,8 +20,8 @@ const contentTypes: Record<string, string> = {
 }
 const compressible = new Set(['.js', '.css', '.svg'])
 
-/** A file below /_next/static/, without `..` segments. */
-const staticPathPattern = /^\/_next\/(static(?:\/(?!\.)[\w.~[\]-]+)+)$/
+/** A file's path within its build, without `..` segments. */
+const filePattern = /^static(?:\/(?!\.)[\w.~[\]-]+)+$/
 
 /** The encodings of a compressible file, the smallest first. */
 const encodings = ['br', 'gzip'] as const
@@ -55,8 +56,8 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
   }
   return async (request, response) => {
     const url = pathOf(request.url ?? '/')
-    if (!url.startsWith('/_next/static/')) return false
-    const [, path = ''] = staticPathPattern.exec(decodeURIComponent(url)) ?? []
+    if (!isBuildFilePath(url)) return false
+    const [path = ''] = filePattern.exec(decodeURIComponent(url).slice('/_next/'.length)) ?? []
     const file = extname(path) === '' ? undefined : (cache.get(path) ?? loadIntoCache(path))
     if (file) sendStaticFile(request, response, await file)
     else

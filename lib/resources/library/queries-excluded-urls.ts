@@ -3,12 +3,11 @@ import type { Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { callUrlMatcher } from '#lib/events/meeting-links/rules'
 import { listCallUrls } from '#lib/events/meeting-links/store'
-
-const boardPath = /^\/(?:b\/|events\/[^/]+\/board(?:\/|$))/
+import { leadsToEventBoard } from '#lib/path-classes'
 
 function isBoardUrl(text: string): boolean {
   const url = URL.parse(text)
-  return url?.host === new URL(env().siteUrl).host && boardPath.test(url.pathname)
+  return url?.host === new URL(env().siteUrl).host && leadsToEventBoard(url.pathname)
 }
 
 /**

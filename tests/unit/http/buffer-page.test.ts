@@ -46,7 +46,7 @@ it('leaves the page about an outage in place of the one that Next writes', () =>
   const response = new ServerResponse(request)
   const bodies: unknown[] = []
   const context = { ...contextOf(response), outage: true }
-  correctNextErrorStatuses(request, response, context)
+  correctNextErrorStatuses(request, context)
   bufferPage(context)
   const send = (body: unknown) => bodies.push(body)
   Object.assign(response, { write: send, end: send })

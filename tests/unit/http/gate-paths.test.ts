@@ -1,6 +1,7 @@
 import { globSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { isOffPath, isOpenPath, isPagePath } from '#lib/http/gate/open-paths'
+import { isOpenPath } from '#lib/http/gate/open-paths'
+import { isOffPath, isPagePath } from '#lib/path-classes'
 import { openToStrangers } from '#tests/support/roles/open-to-strangers'
 
 const files = globSync(['app/**/{page.tsx,route.ts}', 'app/manifest.ts']).map((file) => file.replace(/^app\//, ''))

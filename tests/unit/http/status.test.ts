@@ -7,7 +7,7 @@ function answerTo(headers: Record<string, string>, known: Partial<RequestContext
   const request = { method: 'POST', url: '/settings', headers } as unknown as IncomingMessage
   const response = new ServerResponse(request)
   const context: RequestContext = { response, address: '', loopback: true, nonce: '', ...known }
-  correctNextErrorStatuses(request, response, context)
+  correctNextErrorStatuses(request, context)
   return { response, context }
 }
 
