@@ -9,6 +9,10 @@ import { formatNumber } from '#lib/wording'
 export const groupedLineKinds = ['takeaway', 'decision', 'action', 'link'] as const
 export type HeadingKind = (typeof groupedLineKinds)[number] | 'notReached'
 
+/**
+ * `aboveTopics` has the headings that always announce the topics, such as "What we discussed". `maybeAboveTopics` has
+ * those such as "Notes", whose subheadings are topics only if no topic stands higher.
+ */
 type NotesWords = Record<HeadingKind, [written: string, ...synonyms: string[]]> &
   Record<'attendance' | 'aboveTopics' | 'maybeAboveTopics' | 'otherSections' | 'proposedBy', string[]> &
   Record<'votes' | 'minutes', [one: string, many: string]> &
