@@ -6,7 +6,10 @@ import type { Tx } from '#lib/db/client'
 import { lockEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
 
-/** Clears the attendance and ratings on a board after its event was postponed. Calling it twice is safe. */
+/**
+ * Clears the attendance, ratings and acting moderator of a board after its event was postponed. The number of people on
+ * paper stays, like their votes. Calling it twice is safe.
+ */
 export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)

@@ -82,7 +82,10 @@ function SignInToModerate({ slug }: { slug: string }): ReactNode {
   )
 }
 
-/** Offers to merge this browser's `guest` with the seat or member `name`. `other` is the one that it doesn't act as. */
+/**
+ * Offers to merge this browser's `guest` with the seat or member `name`. `other` is the one that it doesn't act as, and
+ * that “Keep separate” forgets. A member is asked only after the event or the close, when the browser may have a new user.
+ */
 function MergeOffer({ guest, name, other }: { guest: string; name: string; other: 'guest' | 'seat' }): ReactNode {
   const { boardId, mergeGuest, store } = useBoardLive()
 

@@ -20,7 +20,8 @@ const someoneElse: Id = 'someone-else'
 /**
  * The board as a seat's browser may know it. There the participant is a guest, and someone else wrote every text that
  * doesn't bear their name, unless this browser wrote it. The rules and the private view work on this board, so neither a
- * refusal nor a count can reveal an author. Never save it.
+ * refusal nor a count can reveal an author. So Ana's link on a laptop can vote for the anonymous topic from her phone, even
+ * if voting for your own topic is off. Never save it.
  */
 export function boardAsSeatKnowsIt(board: Board, participantId: Id, browser: string): Board {
   const participant = board.participants.get(participantId)
@@ -43,7 +44,10 @@ export function boardAsSeatKnowsIt(board: Board, participantId: Id, browser: str
   return board.settings.chathamHouse ? withOnlyKnownIntroducer(known, guest, wroteHere) : known
 }
 
-/** The board as the page of an RSVP link may know it, which can only add topics. Never save it. */
+/**
+ * The board as the page of an RSVP link may know it, which can only add topics. Only topics with the guest's name count
+ * toward their limit there, or a refusal would reveal how many anonymous ones they have. Never save it.
+ */
 export function boardAsRsvpLinkKnowsIt(board: Board, participantId: Id): Board {
   return { ...board, topics: withOnlyKnownAuthor(board.topics, participantId, (one) => topicBearsName(board, one)) }
 }

@@ -4,7 +4,8 @@ import { prepared } from '#lib/db/prepared-statements'
 import { walkIns } from './store-walk-ins.ts'
 
 // The definition of attendance for all counts, lists and email audiences. It has three sources: check-ins, personal
-// links to the online meeting, and the board. The sources overlap, and people are never matched by name.
+// links to the online meeting, and the board. The sources overlap, and people are never matched by name. So a
+// member on the board counts twice if the door also counted them as a plus-one, or as a walk-in without an address.
 
 /** SQL: whether participant `a` took part and no moderator removed them. One who deleted their data still counts. */
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`

@@ -5,7 +5,7 @@ import { setCheckIn } from './store.ts'
 
 /**
  * Takes back that a guest took part, if they cancel before the start. Their check-in and their use of the board count
- * from the time that Join opens, when they may still be at home.
+ * from the time that Join opens, when they may still be at home. Undoing the cancellation returns only the seat.
  */
 export async function takeBackAttendance(
   tx: Tx,

@@ -7,7 +7,7 @@ import { addAcceptedRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rol
 
 /**
  * Emails the organizers, except the address `by`, that someone claimed or gave up roles. Each organizer gets at most
- * three such emails an hour; the third is delayed and includes later changes.
+ * three such emails an hour; a fourth is delayed and includes later changes.
  */
 export async function notifyOrganizersOfRoles(
   tx: Tx,
