@@ -133,6 +133,7 @@ function isAnnouncementFile({ data, reading, root }: Document, hasPlace: boolean
   )
   if (decidingName) return !notesWord.test(decidingName)
   if (reading.decided.isAnnouncement !== undefined) return reading.decided.isAnnouncement
+  // A post with `categories: event` and a place announces its event, so its text becomes the description.
   const kinds = ['type', 'layout', 'category', 'categories'].flatMap((name) => data.get(name)?.values ?? [])
   const isEvent = [...kinds, ...reading.file.split('/')].some((name) => /^_?(?:event|meetup)s?$/i.test(name))
   return isEvent && hasPlace && data.has('title')

@@ -89,6 +89,7 @@ export function resourceOfLine(
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
   if (inText) {
     const sentences = leadingSentences(description)
+    // Words that begin in lowercase are part of a sentence, and no title.
     const status = url && !type && /^\p{Ll}/u.test(title) ? 'suggested' : undefined
     return resourceOf({ ...common, status, description: isAround && !sentences.includes(title) ? '' : sentences })
   }

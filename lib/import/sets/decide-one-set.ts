@@ -71,6 +71,7 @@ function recurringTextsOf(files: readonly Outline[]): Pick<FileDecision, 'labels
   const recurring = (part: 'headings' | 'checked' | 'boxes', least: number) =>
     new Set([...countFilesByValue(files, (file) => file[part])].flatMap(([text, count]) => (count < least ? [] : text)))
 
+  // A heading in ten files, or in a third of them, belongs to the template and is no topic.
   const labels = recurring('headings', Math.max(minFiles, Math.min(10, files.length / 3)))
   // An action that is carried over recurs too, but is checked only once.
   const attendees = recurring('checked', 2).size > 0 ? recurring('boxes', minFiles) : undefined

@@ -44,6 +44,7 @@ function withoutAttendanceBoxes(list: List, attendees: ReadonlySet<string>): Lis
   const areNames = known.filter((item) => /^\p{L}+ \p{Ll}/u.test(textOf(item))).length < known.length / 2
   const plain = structuredClone(list)
   for (const item of plain.children) {
+    // In a list of attendees, an empty box means that the person was absent.
     if (item.checked === false && item.children[0]?.type === 'paragraph')
       item.children[0].children.push(textNode(` (${areNames ? t('absent') : t('not checked')})`))
     item.checked = null

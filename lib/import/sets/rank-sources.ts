@@ -9,6 +9,7 @@ export const minFiles = 3
 
 export const dayOf = ({ sources }: Outline, source: string) => sources.get(source)?.day ?? ''
 export const nameOfSource = (source: string) => source.replace(/^\w+:/, '').replaceAll('_', ' ')
+// A post announces its meeting up to 90 days ahead.
 export const isSoonAfter = (day: string, earlier: string) =>
   day > earlier && Date.parse(day) - Date.parse(earlier) <= 90 * 86_400_000
 
