@@ -91,7 +91,7 @@ BEGIN
     LIMIT 1;
 END $$;
 
--- What a name or path leads to now, if it is public (docs/mentions.md has the order). `own` is the event whose text has the
+-- What a name or path leads to now, if it is public. `own` is the event whose text has the
 -- link: it comes after others of the same name.
 CREATE FUNCTION link_target(wanted text, own uuid DEFAULT NULL) RETURNS TABLE ("kind" text, "id" uuid, "title" text, "slug" text, "topic" text)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
