@@ -1,5 +1,5 @@
 import { decode, encode } from 'next-auth/jwt'
-import { db } from '#lib/db/client'
+import { db, type Tx } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
@@ -56,17 +56,19 @@ async function decodeSessionCookie(header: string | null): Promise<{ sessionId: 
 }
 
 /** Looks up the signed-in person for a Cookie header. Returns `visitor` if there is no valid session. */
-export async function actorOfCookieHeader(header: string | null): Promise<Actor> {
+export async function actorOfCookieHeader(header: string | null, client?: Tx): Promise<Actor> {
   const sessionId = await sessionIdFromCookie(header)
   if (!sessionId) return visitor
-  const [found] = await db().$queryRaw<(Omit<Member, 'kind' | 'sessionId'> & { seenAt: Date })[]>`
+
+  const database = client ?? db()
+  const [found] = await database.$queryRaw<(Omit<Member, 'kind' | 'sessionId'> & { seenAt: Date })[]>`
     ${prepared} SELECT s."seenAt", p."id", p."name", p."email", p."role"::text, p."timeZone"
       FROM "Session" s JOIN "Person" p ON p."id" = s."personId"
      WHERE s."id" = ${sessionId}::uuid AND s."expiresAt" > ${new Date()}::timestamptz AND p."removedAt" IS NULL`
   if (!found) return visitor
   const { seenAt, ...person } = found
   if (Date.now() - seenAt.getTime() > seenAtIntervalMs)
-    await db().session.updateMany({
+    await database.session.updateMany({
       where: { id: sessionId },
       data: { seenAt: new Date(), expiresAt: sessionExpiry(person.role, new Date()) },
     })

@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises'
+import { db, type Tx } from '#lib/db/client'
 import type { SiteAccess } from '#lib/db/generated/client'
 import { hasReceivedAllNotifications, listen } from '#lib/realtime/notify-and-listen'
 import { singleton } from '#lib/singleton'
-import { db, type Tx } from '#lib/db/client'
 
 // A server remembers whether the site is for members only, so that a request needs no statement to find out. A
 // notification makes it forget. Since a stalled connection would deliver none, the memory is a lease: it holds for one
@@ -76,7 +76,7 @@ export function followSiteAccess(): () => void {
 
 /**
  * Whether only members may read the site. Rejects if that can't be read.
- * @param tx - the caller's transaction, if it has one. What that reads is not remembered, since it may be uncommitted.
+ * @param tx - the caller's transaction or pool. What that reads is not remembered, since it may be uncommitted.
  */
 export async function isSiteClosed(tx: Tx = db()): Promise<boolean> {
   const memory = remembered.value

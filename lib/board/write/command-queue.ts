@@ -86,6 +86,8 @@ class BoardQueue {
 
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
+  /** Outlives an idle queue, so that the first vote after a long talk doesn't wait for the pages' connections. */
+  readonly #knownBoardIds = new Set<Id>()
   readonly #rateLimiter = new CommandRateLimiter()
   readonly #onCommit: (boardId: Id, board: Board) => void
 
@@ -107,7 +109,7 @@ export class BoardQueues {
     if (!admitted.ok) return admitted
 
     // Clients can send any board id. Check that its event exists, so that a made-up id gets no queue or connection.
-    const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
+    const exists = this.#knownBoardIds.has(boardId) || (await readEventStatus(db(), boardId)) !== null
     return exists ? this.#queue(boardId).push(request) : refuseNoSuchBoard()
   }
 
@@ -117,6 +119,7 @@ export class BoardQueues {
 
     const queue = new BoardQueue(boardId, this.#onCommit, () => this.#queues.delete(boardId))
     this.#queues.set(boardId, queue)
+    this.#knownBoardIds.add(boardId)
     return queue
   }
 }

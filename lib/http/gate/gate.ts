@@ -3,11 +3,12 @@ import { actorOfToken, bearerToken } from '#lib/auth/access-token'
 import { readCookie } from '#lib/auth/cookies'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { isSiteClosed } from '#lib/auth/site-access'
+import { boardDb, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import { beforeHeaders } from '#lib/http/response/patches'
-import { isOffPath } from '#lib/path-classes'
+import { isBoardCommandsPath, isOffPath } from '#lib/path-classes'
 import { paths } from '#lib/paths'
 import { sendNotFound, sendSignInFirst, sendUnavailable } from './answers.ts'
 import { isOpenPath } from './open-paths.ts'
@@ -23,6 +24,9 @@ const isRead = ({ method }: IncomingMessage) => method === 'GET' || method === '
 /** Any page runs any server action, so a page is open only for reading. */
 const mayBeServerAction = (request: IncomingMessage) => !isRead(request) && !isApiUrl(request.url ?? '/')
 
+/** A board's commands have their own connections, so that slow pages don't stop votes. The gate must use those too. */
+const databaseOf = ({ url = '/' }: IncomingMessage) => (isBoardCommandsPath(pathOf(url)) ? boardDb() : db())
+
 function isOpenRequest(request: IncomingMessage, { loopback }: Pick<RequestContext, 'loopback'>): boolean {
   const path = pathOf(request.url ?? '/')
   if (!mayBeServerAction(request)) return isOpenPath(path)
@@ -36,7 +40,7 @@ export async function passGate(request: IncomingMessage, context: RequestContext
   if (isOpenRequest(request, context)) return 'open'
 
   try {
-    return (await isSiteClosed()) ? await passClosedSite(request, context) : 'public-site'
+    return (await isSiteClosed(databaseOf(request))) ? await passClosedSite(request, context) : 'public-site'
   } catch (error) {
     await withRequestContext(context, () => sendUnavailable(request, context, error))
     return 'answered'
@@ -63,9 +67,10 @@ export function hasNoCredentials(request: IncomingMessage): boolean {
 
 /** The person behind a request's session or access token. A seat's or guest's cookie doesn't count. */
 export async function findMemberId(request: IncomingMessage): Promise<string | null> {
-  const signedIn = await actorOfCookieHeader(headerOf(request, 'cookie'))
+  const signedIn = await actorOfCookieHeader(headerOf(request, 'cookie'), databaseOf(request))
   if (signedIn.kind === 'member') return signedIn.id
 
+  // Anyone can make up a token, unlike a signed cookie, so its query never takes a connection of the boards.
   const token = mayBeServerAction(request) ? null : bearerToken(headerOf(request, 'authorization'))
   const owner = token === null ? null : await actorOfToken(token)
   return owner?.kind === 'member' ? owner.id : null

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { expect, it, vi } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
@@ -21,6 +22,7 @@ import {
   run,
   stranger,
 } from '#tests/support/board'
+import { whilePagesWait } from '#tests/support/full-pool'
 import { replay, withoutWords } from '#tests/support/replay'
 import { nextScheduledCommand } from '#tests/support/timers'
 
@@ -47,6 +49,23 @@ it('accepts exactly as many parallel votes as the limit allows', async () => {
   expect(votes.map(codeOf).filter((code) => code === 'accepted')).toHaveLength(3)
   expect(votes.map(codeOf).filter((code) => code === 'no-votes-left')).toHaveLength(3)
   expect(await db().vote.count({ where: { boardId } })).toBe(3)
+})
+
+it('takes the first vote after minutes of talk while pages wait for the database', async () => {
+  const { boardId, guest, topics } = await aVote()
+  const vote = (index: number) =>
+    runBoardCommand(guest, boardId, aCommand({ type: 'vote', topicId: topics[index] ?? '' }))
+
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true })
+  try {
+    accepted(await vote(0))
+    await nextTurn()
+    vi.advanceTimersByTime(5 * 60_000)
+  } finally {
+    vi.useRealTimers()
+  }
+
+  expect(codeOf(await whilePagesWait(() => vote(1)))).toBe('accepted')
 })
 
 it('repeats the first answer to an accepted command, within a batch and later', async () => {

@@ -5,16 +5,17 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { newAccessToken } from '#lib/auth/access-token'
 import type { Member } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
-import { db } from '#lib/db/client'
 import { followSiteAccess, isSiteClosed } from '#lib/auth/site-access'
-import { internalRequestHeadersFor } from '#lib/http/internal-request'
-import { GatedStreams } from '#lib/http/gate/gated-streams'
+import { db } from '#lib/db/client'
 import type { PageCache } from '#lib/http/cache/page-cache'
+import { GatedStreams } from '#lib/http/gate/gated-streams'
+import { internalRequestHeadersFor } from '#lib/http/internal-request'
 import { makeRequestHandler } from '#lib/http/server/request-handler'
 import { newId } from '#lib/ids'
 import { signOut } from '#lib/people/commands'
 import { hasReceivedAllNotifications } from '#lib/realtime/notify-and-listen'
 import { aMember } from '#tests/support/factories'
+import { whilePagesWait } from '#tests/support/full-pool'
 import { closeSite } from '#tests/support/members-only'
 import { allowLog } from '#tests/support/strict-log'
 
@@ -154,6 +155,16 @@ it('stops a stranger who passed while the site was public, but still waits for a
 
   expect((await waiting).status).toBe(307)
   await Promise.all(busy)
+})
+
+it('lets a member’s vote pass while pages wait for the database, and still stops a stranger’s', async () => {
+  await closeSite()
+  const ana = await signedIn(await aMember('Ana'))
+  // An old session is renewed on the way, which is a second statement.
+  await db().session.updateMany({ data: { seenAt: new Date(0) } })
+  const vote = (headers: Record<string, string>) => statusOf(`/api/boards/${newId()}/commands`, headers, '{}')
+
+  expect(await whilePagesWait(() => Promise.all([vote(ana), vote({})]))).toEqual([200, 401])
 })
 
 it('also stops the site’s requests to itself', async () => {
