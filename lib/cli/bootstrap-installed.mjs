@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { exitWithError } from '../programs/output.mjs'
+import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
 import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
@@ -30,7 +31,8 @@ async function run(command, { args, env }) {
   const moduleFolders =
     createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
-  supervise(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
+  const heap = command === 'start' ? heapOptionsOf(env) : []
+  supervise(await ensureNode(), ['--disable-warning=ExperimentalWarning', ...heap, script, command, ...args], {
     cwd: home,
     stdio: 'inherit',
     // The site runs from a copy of our package in another folder, so it needs NODE_PATH to find the native packages.

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
 import { exitWithError, printProgress } from '../programs/output.mjs'
+import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { cloneCommands, helpFor, operandsOf } from './bootstrap/help.mjs'
 import { addMissingDependencies, ensureDependencies } from './bootstrap/install.mjs'
 import { ensureNode, linkNode } from './bootstrap/node.mjs'
@@ -17,7 +18,7 @@ import { supervise } from './bootstrap/supervisor.mjs'
  * The duration of each test command on two cores, including the installation.
  * @type {Record<string, number>}
  */
-const TEST_MINUTES = { test: 8, 'test-slow': 30 }
+const TEST_MINUTES = { test: 10, 'test-slow': 50 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())
@@ -67,6 +68,7 @@ function runScript(node) {
   const path = join(root, 'node_modules', '.bin') + delimiter + (process.env.PATH ?? '')
   const inLib = join(root, 'lib', 'cli', `${command}.ts`)
   const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)
-  const nodeArgs = ['--disable-warning=ExperimentalWarning', script, ...args]
+  const heap = command === 'start' ? heapOptionsOf(env) : []
+  const nodeArgs = ['--disable-warning=ExperimentalWarning', ...heap, script, ...args]
   supervise(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } })
 }

@@ -10,6 +10,7 @@ import { startProgram } from '#tests/bench/program'
 import { isMonthly } from '#tests/support/meeting'
 import { freePort } from '#tests/support/ports'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { heapOptionsOf } from '../../lib/cli/bootstrap/heap-options.mjs'
 
 /** A site with the sample community: the production build, with its own process and database. */
 export type Site = {
@@ -62,7 +63,7 @@ export async function openSite(
   }
   const command = clone
     ? ['npm', 'start']
-    : [process.execPath, '--disable-warning=ExperimentalWarning', 'lib/cli/start.ts']
+    : [process.execPath, '--disable-warning=ExperimentalWarning', ...heapOptionsOf(env), 'lib/cli/start.ts']
   const start = () => startProgram(bench, command, { cwd: clone ?? root, env }, /Quorum is at/)
   let program = await start()
   // With npm in between, the site's process is not the one that we started.

@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
+import { commandLineOfSite } from '#tests/support/command-line'
 import { awaitConfirmLink, awaitSeatMail } from '#tests/support/guest'
 import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/installed'
 import { linkPackages } from '#tests/support/running-clone'
@@ -43,6 +44,7 @@ test('a packed site installs into an empty folder, takes an RSVP and imports a w
   onTestFinished(() => site.remove())
   expect(await (await fetch(`${site.url}/api/health`)).json()).toMatchObject({ problems: [] })
   await rsvp(site)
+  expect(commandLineOfSite(site)).toContain('--max-semi-space-size=16')
   await writeFile(join(site.folder, 'people.xlsx'), await toExcel([{ Email: 'new@example.org' }], ['Email'], 'People'))
   const command = ['--no', 'quorum', 'import', 'people.xlsx', '--agreed', '--source', 'Our form', '--json']
   const { stdout } = await promisify(execFile)('npx', command, { cwd: site.folder, env: shellEnv() })

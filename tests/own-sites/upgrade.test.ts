@@ -6,6 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { untilAnswers } from '#tests/support/answers'
+import { commandLineOfSite } from '#tests/support/command-line'
 import { runningClone } from '#tests/support/running-clone'
 
 // Runs `npm start` while a site is running, in a separate clone. Its builds are copies, which saves a minute each; real
@@ -78,6 +79,10 @@ const change = (path: string, how: (text: string) => string) => {
   writeFileSync(file, how(before))
   return () => writeFileSync(file, before)
 }
+
+test('starts the site with a small young generation', async () => {
+  await expect.poll(() => commandLineOfSite(clone)).toContain('--max-semi-space-size=16')
+})
 
 test('npm start again: keeps the site if nothing changed or the build fails', async () => {
   const first = clone.noted()

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Checks that the embedded database is safe to start, then runs the container's command. `docker exec` skips this
-# script.
+# Checks that the embedded database is safe to start, sizes Node's heap, then runs the container's command.
+# `docker exec` skips this script.
 set -eu
 
 # Looks up the data folder's mount. Comparing devices won't do: a bind mount can be on the container's own device.
@@ -31,5 +31,9 @@ if [ -z "${DATABASE_URL:-}" ]; then
     rm -f "$QUORUM_DATA/postgres/postmaster.pid"
   fi
 fi
+
+# The operator's options are passed as text, since one of them could load code that prints.
+heap=$(NODE_OPTIONS= node "$(dirname "$(readlink -f "$0")")/print-heap-options.mjs" "${NODE_OPTIONS:-}")
+export NODE_OPTIONS="$heap ${NODE_OPTIONS:-}"
 
 exec "$@"

@@ -1,8 +1,8 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 import { hasProgram, needs } from '#tests/support/needs'
@@ -62,6 +62,22 @@ it(
     expect(withOwnMounts(`${smallDisk}; ${run}`, site).stdout).toBe('volume: \n')
   },
 )
+
+it.each([
+  [16, ''],
+  [8, '--max-semi-space-size=8'],
+])('gives Node a semi-space of %i MB if the operator adds %j', needsTools, (size, option) => {
+  const QUORUM_DATA = aVolume()
+  // The image calls it through a link too.
+  const link = join(QUORUM_DATA, 'entrypoint')
+  symlinkSync(resolve(entrypoint), link)
+
+  const env = envOf({ QUORUM_DATA, NODE_OPTIONS: `--max-old-space-size=200 ${option}` })
+  const { stdout } = spawnSync('sh', [link, 'node', '--print', 'v8.getHeapStatistics().heap_size_limit'], { env })
+
+  // V8 counts three semi-spaces for the young generation.
+  expect(Number(stdout) / 2 ** 20).toBe(200 + 3 * size)
+})
 
 it('publishes its port to the host alone', () => {
   expect(parse(readFileSync('compose.yaml', 'utf8')).services.site.ports).toEqual(['127.0.0.1:3000:3000'])
