@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { ownEventFilters } from '#tests/support/architecture-event-status'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
-import { checkImport, importCycles, misplacedFileProblem } from '#tests/support/architecture-imports'
+import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
+import { fetchWrappers, pathPatterns, responsePatches } from '#tests/support/architecture-owners'
 import * as check from '#tests/support/architecture-text'
 import { needs } from '#tests/support/needs'
 
@@ -38,6 +39,8 @@ describe('the file tree', () => {
     expect(importCycles(sources.filter(({ path }) => !path.startsWith('tests/')))).toEqual([])
   })
 
+  it('has no folders in lib/ that import each other', () => expect(folderCycles(sources)).toEqual([]))
+
   it('imports only existing files', () => {
     const ours = sources.flatMap((source) => importsOf(source).map((one) => ({ from: source.path, to: one.target })))
     const code = ours.filter(
@@ -59,6 +62,9 @@ describe('the file tree', () => {
   it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
   it('has only the named filters on an event’s status', () => expect(all(ownEventFilters)).toEqual([]))
   it('gets the names of guests from `joinPersonVisibleToViewerSql`', () => expect(all(check.guestNames)).toEqual([]))
+  it('changes the response’s methods in one module', () => expect(all(responsePatches)).toEqual([]))
+  it('names the classes of addresses in one module', () => expect(all(pathPatterns)).toEqual([]))
+  it('wraps `fetch` in one module', () => expect(all(fetchWrappers)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -74,6 +80,14 @@ describe('the documentation', () => {
     )
     expect(named.length).toBeGreaterThan(30)
     expect(named.filter(({ file }) => !existsSync(file))).toEqual([])
+  })
+
+  it('lists the steps of a request as its handler does', () => {
+    const inCode = read('lib/http/server/request-handler.ts').match(/(?<=\/\/ )\d+\. [^.]+/g)
+    const inDocs = read('docs/architecture.md').match(/(?<=^\| )\d+\. [^|]+/gm)
+
+    expect(inCode).toContain('7. Pass the gate')
+    expect(inDocs?.map((step) => step.trim())).toEqual(inCode)
   })
 
   it('explains every rule that the code cites by number', () => {
@@ -176,6 +190,14 @@ describe('the checks', () => {
     expect(importCycles(files)).toEqual(['lib/a.ts -> lib/b.ts -> lib/a.ts'])
   })
 
+  it('find folders that import each other through different files', () => {
+    const files = [
+      source('lib/a/one.ts', "import { x } from '#lib/b/one'"),
+      source('lib/b/two.ts', "import { y } from '#lib/a/two'"),
+    ]
+    expect(folderCycles(files)).toEqual(['lib/a -> lib/b -> lib/a'])
+  })
+
   it('refuse unknown file names', () => {
     for (const path of [
       'lib/events/helpers.ts',
@@ -218,6 +240,19 @@ describe('the checks', () => {
     [check.guestNames, 'lib/events/store.ts', 'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"'],
     [check.maxLengthAttributes, 'components/ui/a.tsx', '<input maxLength={60} />'],
     [check.maxLengthAttributes, 'app/x/page.tsx', 'const props = { maxLength: 60 }'],
+    [responsePatches, 'lib/http/gate/a.ts', 'answer.writeHead = () => answer'],
+    [responsePatches, 'lib/http/cache/a.ts', 'context.response.end = end'],
+    [responsePatches, 'lib/http/a.ts', 'response[method] = ignore'],
+    [responsePatches, 'lib/http/a.ts', 'Object.assign(response, { write, end })'],
+    [responsePatches, 'lib/metrics/a.ts', "Object.defineProperty(res, 'statusCode', {})"],
+    [responsePatches, 'lib/http/a.ts', 'ServerResponse.prototype.end.call(answer)'],
+    [fetchWrappers, 'components/ui/a.ts', 'window.fetch = wrapped'],
+    [fetchWrappers, 'app/a.tsx', 'Object.assign(globalThis, { fetch: wrapped })'],
+    [pathPatterns, 'lib/http/a.ts', String.raw`/^\/(?:(?:events|notes)\/[^/]+)$/.test(path)`],
+    [pathPatterns, 'lib/http/a.ts', String.raw`/^\/feed\.xml$/.test(path)`],
+    [pathPatterns, 'lib/http/a.ts', "new RegExp('^/organize')"],
+    [pathPatterns, 'lib/http/a.ts', "path.endsWith('/picture.png')"],
+    [pathPatterns, 'components/ui/a.ts', "url.startsWith('/api/boards/')"],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 

@@ -148,14 +148,30 @@ function firstParameter(name: string, text: string): string | undefined {
   return new RegExp(`export (?:async )?function ${name}(?:<[^(]*>)?\\(\\s*(\\w+)`).exec(text)?.[1]
 }
 
+const targetsOf = (source: Source) => [...importsOf(source).map(({ target }) => target), ...lazyImportsOf(source)]
+
 /** Files that import each other in a circle, also if only for types. One line for each import that closes a circle. */
 export function importCycles(sources: readonly Source[]): string[] {
-  const imports = new Map(
-    sources.map((source) => [
-      source.path,
-      [...importsOf(source).map(({ target }) => target), ...lazyImportsOf(source)],
-    ]),
-  )
+  return cyclesOf(new Map(sources.map((source) => [source.path, targetsOf(source)])))
+}
+
+/** The same for the folders of lib/. Each of its loose files counts as a folder. */
+export function folderCycles(sources: readonly Source[]): string[] {
+  const groupOf = (path: string) => (dirname(path) === 'lib' ? path : dirname(path))
+  const imports = new Map<string, string[]>()
+
+  for (const source of sources.filter(({ path }) => path.startsWith('lib/'))) {
+    const group = groupOf(source.path)
+    const others = targetsOf(source)
+      .map(groupOf)
+      .filter((other) => other !== group)
+    imports.set(group, [...new Set([...(imports.get(group) ?? []), ...others])])
+  }
+
+  return cyclesOf(imports)
+}
+
+function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): string[] {
   const visited = new Set<string>()
   const visit = (path: string, trail: readonly string[]): string[] => {
     if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(' -> ')]
@@ -163,5 +179,5 @@ export function importCycles(sources: readonly Source[]): string[] {
     visited.add(path)
     return (imports.get(path) ?? []).flatMap((target) => visit(target, [...trail, path]))
   }
-  return sources.flatMap(({ path }) => visit(path, []))
+  return [...imports.keys()].flatMap((path) => visit(path, []))
 }

@@ -162,6 +162,20 @@ export const exemptFiles = {
   ],
 }
 
+/** What only one module may do: that module, then the exceptions. */
+export const owners = {
+  responseMethods: ['lib/http/response/patches.ts'],
+  fetch: ['components/ui/prefetch/wrap-fetch.ts'],
+  pathClasses: [
+    'lib/path-classes.ts',
+    // These check the form of a picture's address in what people send.
+    'lib/events/schema-with.ts',
+    'lib/markdown/links.ts',
+    // It reads the addresses of other sites.
+    'lib/import/calls/classify-video-call-url.ts',
+  ],
+}
+
 /** Packages that do not work in a browser, or that read the request. */
 export const serverPackages =
   /^(?:node:.*|next\/headers|next\/server|pg|pino|nodemailer|graphile-worker|next-auth(?:\/.*)?|server-only|rate-limiter-flexible|@prisma\/.*|prisma)$/
