@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isSiteClosed, waitForAllServers } from '#lib/auth/site-access'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'

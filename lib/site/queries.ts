@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
 import { isSiteClosed } from '#lib/auth/site-access'
+import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { cutAtSentence } from '#lib/leading-sentences'
 import { textOf } from '#lib/markdown/excerpt'

@@ -6,6 +6,7 @@ import { correctAddressPrompt, saveFormDraft } from '#lib/http/form-drafts'
 import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/response/error-and-redirect-pages'
+import { problemResponse } from '#lib/http/response/problem-response'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import type { Handler, Operation } from './api-operation.ts'
@@ -18,7 +19,6 @@ import {
   type SchemaOutput,
   unexpectedErrorResponse,
 } from './handle-json-route.ts'
-import { problemResponse } from '#lib/http/response/problem-response'
 import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined

@@ -1,9 +1,9 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { env } from '#lib/env'
+import { problemResponse } from '#lib/http/response/problem-response'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { problemResponse } from '#lib/http/response/problem-response'
 
 /** How many bytes of an inbound email are kept, far more than a reply or a bounce has. The rest is discarded. */
 const maxBytes = 8 * 1024 * 1024

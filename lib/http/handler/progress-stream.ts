@@ -1,6 +1,6 @@
+import { problemResponse } from '#lib/http/response/problem-response'
 import type { Result } from '#lib/result'
 import { unexpectedErrorResponse } from './handle-json-route.ts'
-import { problemResponse } from '#lib/http/response/problem-response'
 
 /**
  * Streams one JSON value per line: any number of `{"progress"}`, then `{"result"}` or `{"problem"}`. A failure before

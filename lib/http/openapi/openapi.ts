@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { isOpenPath } from '#lib/http/gate/open-paths'
-import { describeAccess, securitySchemes } from './api-access.ts'
 import type { Files, Operation, Refusals } from '#lib/http/handler/api-operation'
 import { bodyLimitOf } from '#lib/http/handler/body-limit'
 import { problemType } from '#lib/http/response/problem-response'
+import { describeAccess, securitySchemes } from './api-access.ts'
 
 // Not translated in this file: the API’s document is English.
 

@@ -15,7 +15,7 @@ export function sendOutagePage({ response, nonce }: RequestContext): void {
     'content-type': 'text/html; charset=utf-8',
     'content-length': body.length,
     'cache-control': 'no-store',
-    'retry-after': outageRetrySeconds,
+    'retry-after': String(outageRetrySeconds),
   }
 
   sendInstead(response, 503, headers, body)

@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Liveness } from '#lib/db/liveness-check'
 import { StuckConnections } from '#lib/db/stuck-connections'
 import type { RequestContext } from '#lib/http/request-context'
-import { log } from '#lib/log'
 import { sendOutagePage } from '#lib/http/response/send-outage-page'
+import { log } from '#lib/log'
 import { isStopping } from './shutdown-flag.ts'
 
 /** With one pause and the four seconds of a check, this leaves four of ten seconds for a busy server and the browser. */

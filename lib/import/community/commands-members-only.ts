@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { waitForAllServers } from '#lib/auth/site-access'
+import { db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { beginImport } from '#lib/import/store'
 import { fail, ok, type Result } from '#lib/result'
 import { createSite, lockSite, readSite, saveAccessSettings } from '#lib/site/store'

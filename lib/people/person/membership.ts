@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
-import { db, type Tx } from '#lib/db/client'
 import { isSiteClosed } from '#lib/auth/site-access'
+import { db, type Tx } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { askedGuestsSql } from './store.ts'
