@@ -24,6 +24,13 @@ const seatMode = z.enum(seatModes, { error: tLater('Choose how you’ll join.') 
 
 /** The query of the API’s list of events. By default, the list starts with the latest. */
 export const eventListQuery = z.object({
+  upcoming: z
+    .enum(['true', 'false'], { error: tLater('Choose true or false.') })
+    .transform((text) => text === 'true')
+    .optional()
+    .describe(
+      '`true` lists the events whose `overAt` is in the future, soonest first. As on the site’s list, that includes live and canceled ones, so check `status`. `false` lists past events, latest first. Send it again with `cursor`.',
+    ),
   limit: z.coerce
     .number({ error: tLater('Enter a number from 1 to 1000.') })
     .int({ error: tLater('Enter a number from 1 to 1000.') })

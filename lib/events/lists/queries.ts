@@ -52,12 +52,13 @@ export async function getUpcomingEventsAfter(_actor: Actor, after: EventView, li
 }
 
 /**
- * The API's list of events, latest first, as the JSON text of `{ events, next }`. PostgreSQL builds the JSON, which
+ * The API's list of events, as the JSON text of `{ events, next }`. PostgreSQL builds the JSON, which
  * keeps long lists fast. Organizers also get drafts. `next` is the cursor of the next page, if there is one.
+ * `upcoming` chooses a side of `getEventsPage`, with its order. Without it, all events are listed, latest first.
  */
 export async function getEventsJson(
   actor: Actor,
-  query: { limit: number; cursor: EventCursor | null },
+  { upcoming, ...page }: { upcoming?: boolean | undefined; limit: number; cursor: EventCursor | null },
 ): Promise<string> {
-  return rows.readEventsJson({ ...query, drafts: isOrganizer(actor) })
+  return rows.readEventsJson({ ...page, ahead: upcoming ?? null, drafts: isOrganizer(actor) })
 }

@@ -169,12 +169,22 @@ function eventFilterToSql({ ahead, drafts, among }: EventFilter): Prisma.Sql {
   return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND event_is_public(e)`
 }
 
-/** Lists upcoming events soonest first. Past events, or all events (`ahead: null`), are listed latest first. */
+/** Upcoming events are listed soonest first. Past events, or all events (`ahead: null`), are listed latest first. */
+function eventOrderSql({ ahead }: EventFilter): Prisma.Sql {
+  return ahead ? Prisma.sql`e."startsAt", e."id"` : Prisma.sql`e."startsAt" DESC, e."id"`
+}
+
+/** The events that follow the cursor in the order of `eventOrderSql`. */
+function afterCursorSql({ ahead }: EventFilter, { startsAt, id }: EventCursor): Prisma.Sql {
+  const start = Prisma.sql`${new Date(startsAt)}::timestamptz`
+  const follows = ahead ? Prisma.sql`e."startsAt" > ${start}` : Prisma.sql`e."startsAt" < ${start}`
+  return Prisma.sql`(${follows} OR (e."startsAt" = ${start} AND e."id" > ${id}::uuid))`
+}
+
 export async function listEvents(filter: EventFilter & { limit: number; offset?: number }): Promise<EventView[]> {
-  const order = filter.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
   const found = await db().$queryRaw<ViewRow[]>`
     SELECT ${columns} FROM "Event" e WHERE ${eventFilterToSql(filter)}
-     ORDER BY e."startsAt" ${order}, e."id" LIMIT ${filter.limit} OFFSET ${filter.offset ?? 0}`
+     ORDER BY ${eventOrderSql(filter)} LIMIT ${filter.limit} OFFSET ${filter.offset ?? 0}`
   return found.map(eventViewOfRow)
 }
 
@@ -207,17 +217,12 @@ export async function listEventsAfter(after: { id: string; startsAt: string }, l
   return found.map(eventViewOfRow)
 }
 
-/** Events as the JSON text of `{ events, next }`, latest first. Must have the same fields as `toPublicEvent`. */
-export async function readEventsJson(filter: {
-  drafts: boolean
-  limit: number
-  cursor: EventCursor | null
-}): Promise<string> {
+/** Events as the JSON text of `{ events, next }`. Must have the same fields as `toPublicEvent`. */
+export async function readEventsJson(
+  filter: EventFilter & { limit: number; cursor: EventCursor | null },
+): Promise<string> {
   const { limit, cursor } = filter
-  const from = cursor ? new Date(cursor.startsAt) : null
-  const after = cursor
-    ? Prisma.sql`AND (e."startsAt" < ${from}::timestamptz OR (e."startsAt" = ${from}::timestamptz AND e."id" > ${cursor.id}::uuid))`
-    : Prisma.empty
+  const after = cursor ? Prisma.sql`AND ${afterCursorSql(filter, cursor)}` : Prisma.empty
   const iso = (column: Prisma.Sql) =>
     Prisma.sql`to_char((${column}) AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
   const found = await db().$queryRaw<{ id: string; startsAt: Date; json: string }[]>`
@@ -238,8 +243,8 @@ export async function readEventsJson(filter: {
           ${headcountWhere(isOffered)} AS "offered"
           FROM "Rsvp" q WHERE q."eventId" = e."id") r ON true
       LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
-     WHERE ${eventFilterToSql({ ahead: null, drafts: filter.drafts })} ${after}
-     ORDER BY e."startsAt" DESC, e."id" LIMIT ${limit + 1}`
+     WHERE ${eventFilterToSql(filter)} ${after}
+     ORDER BY ${eventOrderSql(filter)} LIMIT ${limit + 1}`
   const shown = found.slice(0, limit)
   const last = shown.at(-1)
   const next = found.length > limit && last ? `,"next":${JSON.stringify(formatEventListCursor(last))}` : ''

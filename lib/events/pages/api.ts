@@ -27,7 +27,7 @@ export const listEvents = operation({
   access: 'everyone',
   byToken: true,
   summary:
-    'Lists published events, latest first, up to 1,000 per request. Organizers also get drafts. For the next page, pass `next` as `cursor`.',
+    'Lists published events, latest first, up to 1,000 per request. `upcoming=true` lists only upcoming ones, soonest first. Organizers also get drafts. For the next page, pass `next` as `cursor`.',
   query: eventListQuery,
   answers: { 200: z.strictObject({ events: z.array(publicEvent), next: z.string().optional() }) },
 })

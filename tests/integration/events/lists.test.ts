@@ -13,6 +13,7 @@ import { meetingRow } from '#tests/support/meeting'
 
 const answer = listEvents.answers[200] as z.ZodType<{ events: { id: string; slug: string }[]; next?: string }>
 const hour = 3_600_000
+const idsOf = (events: { id: string }[]) => events.map(({ id }) => id)
 
 /** Creates published events on consecutive days, the last one tomorrow. */
 async function someEvents(count: number): Promise<string[]> {
@@ -25,9 +26,9 @@ async function someEvents(count: number): Promise<string[]> {
 }
 
 async function ask(query: Record<string, string> = {}, actor = visitor as Parameters<typeof getEventsJson>[0]) {
-  const { limit, cursor } = eventListQuery.parse(query)
+  const { cursor, ...rest } = eventListQuery.parse(query)
   const [startsAt = '', id = ''] = cursor?.split('_') ?? []
-  const text = await getEventsJson(actor, { limit, cursor: cursor ? { startsAt, id } : null })
+  const text = await getEventsJson(actor, { ...rest, cursor: cursor ? { startsAt, id } : null })
   return answer.parse(JSON.parse(text))
 }
 
@@ -59,6 +60,41 @@ it('returns all events in pages, also those that start at the same time', async 
   expect(new Set(seen).size).toBe(5)
 })
 
+it('lists upcoming and past events in the API as on the site', async () => {
+  const inHours = (hours: number) => new Date(Date.now() + hours * hour)
+  const from = (hours: number) => ({ startsAt: inHours(hours), endsAt: inHours(hours + 2) })
+  const older = meetingRow(from(-48))
+  const past = meetingRow(from(-24))
+  const live = meetingRow(from(-1))
+  const canceled = meetingRow({ ...from(24), status: 'cancelled' })
+  const draft = meetingRow({ ...from(48), status: 'draft' })
+  const later = meetingRow(from(72))
+  await db().event.createMany({ data: [later, past, draft, live, older, canceled] })
+  const olga = await aMember('Olga', 'organizer')
+
+  const upcoming = idsOf((await ask({ upcoming: 'true' })).events)
+  expect(upcoming).toEqual(idsOf([live, canceled, later]))
+  expect(upcoming).toEqual(idsOf((await getEventsPage(visitor, 'upcoming', 1)).events))
+  expect(idsOf((await ask({ upcoming: 'true' }, olga)).events)).toEqual(idsOf([live, canceled, draft, later]))
+  expect(idsOf((await ask({ upcoming: 'false' })).events)).toEqual(idsOf([past, older]))
+})
+
+it('returns upcoming events in pages, also those that start at the same time', async () => {
+  const now = Date.now()
+  const rows = [-5, 1, 2, 2, 2, 3].map((hours) =>
+    meetingRow({ startsAt: new Date(now + hours * hour), endsAt: new Date(now + (hours + 1) * hour) }),
+  )
+  await db().event.createMany({ data: rows })
+  const ids = idsOf(rows)
+
+  const query = { upcoming: 'true', limit: '3' }
+  const first = await ask(query)
+  const second = await ask({ ...query, cursor: first.next ?? '' })
+
+  expect(idsOf([...first.events, ...second.events])).toEqual([ids[1], ...ids.slice(2, 5).toSorted(), ids[5]])
+  expect(second.next).toBeUndefined()
+})
+
 it('gives drafts to organizers alone', async () => {
   const [published = ''] = await someEvents(1)
   const draft = meetingRow({ status: 'draft' })
@@ -72,6 +108,8 @@ it.each([
   { limit: '0' },
   { limit: '1001' },
   { limit: 'all' },
+  { upcoming: '' },
+  { upcoming: 'soon' },
   { cursor: 'x' },
   { cursor: `2027-13-41T29:00:00.000Z_${newId()}` },
 ])('refuses %j', (query) => expect(eventListQuery.safeParse(query).success).toBe(false))

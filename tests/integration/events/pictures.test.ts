@@ -51,7 +51,7 @@ it('shows a cover picture with its event: to organizers first, to everyone once 
   expect(known).toMatchObject({ format: 'webp', width: 1067, height: 1600 })
   expect([known.exif, known.icc, known.orientation]).toEqual([undefined, undefined, undefined])
   expect(await sharp((await getPicture(visitor, id, 'small'))?.bytes).metadata()).toMatchObject({ height: 800 })
-  const { events } = JSON.parse(await readEventsJson({ drafts: false, limit: 10, cursor: null }))
+  const { events } = JSON.parse(await readEventsJson({ ahead: null, drafts: false, limit: 10, cursor: null }))
   expect(events).toMatchObject([{ cover }])
   expect(await getCoverImage(visitor, event.id)).toMatchObject({ type: 'image/jpeg' })
 })
