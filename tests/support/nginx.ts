@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { installIfRootOnDebian } from '#tests/commands/testing/debian'
 import { makeCertificate } from '#tests/support/certificate'
 
 /** A running nginx with the example configuration of lib/cli/deploy. */
@@ -11,11 +11,7 @@ export type Nginx = { certificate: string; stop(): Promise<void> }
 
 /** Finds nginx; on Debian, root installs it if needed, without starting its service. Null if unavailable. */
 export function findNginx(): string | null {
-  if (!found() && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
-    // In runlevel 1, packages do not start their services.
-    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-    for (const [file, args] of aptInstallCommands('nginx', 'openssl')) spawnSync(file, args, { env, timeout: 240_000 })
-  }
+  if (!found()) installIfRootOnDebian('nginx', 'openssl')
   return found()
 }
 

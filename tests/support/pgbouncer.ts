@@ -1,24 +1,20 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { chownSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
 import { choosePort } from '#lib/db/embedded/port'
 import { findAccountForPostgres } from '#lib/db/embedded/postgres-os-user'
-import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { installIfRootOnDebian } from '#tests/commands/testing/debian'
 
 /** A running PgBouncer. `url` leads to the same database through it. */
 export type PgBouncer = { url: string; stop(): Promise<void>; restart(): Promise<void> }
 
 /** Finds PgBouncer; on Debian, root installs it if needed, without starting its service. Null if unavailable. */
 export function findPgBouncer(): string | null {
-  if (!found() && process.getuid?.() === 0 && existsSync('/etc/debian_version')) {
-    // In runlevel 1, packages do not start their services.
-    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-    for (const [file, args] of aptInstallCommands('pgbouncer')) spawnSync(file, args, { env, timeout: 240_000 })
-  }
+  if (!found()) installIfRootOnDebian('pgbouncer')
   return found()
 }
 
