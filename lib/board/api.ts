@@ -46,7 +46,7 @@ export const watchBoard = operation({
   tag: 'boards',
   access: 'board-viewers',
   summary:
-    'Streams the board as Server-Sent Events. `since` is the id of the last one received; `as=public` shows the public view.',
+    'Streams the board as Server-Sent Events. `since` is the id of the last one received; `as=public` shows the public view. `beat` comes every 15 seconds. While people meet, `pulse` comes too, with `{ nextMs, spreadMs }`. The next pulse follows in `nextMs`, unless that is null. If it doesn’t come, wait a random part of `spreadMs` and reconnect with `since`. Ignore events that you don’t know.',
   params: boardParams,
   query: z.object({ since: z.string().max(40).optional(), as: z.literal('public').optional() }),
   identify: false,
@@ -60,7 +60,7 @@ export const joinBoard = operation({
   tag: 'boards',
   access: 'board-viewers',
   summary:
-    'Joins the board, as the signed-in member, or as a guest with a name or a personal link, who gets a cookie. Send that cookie with later requests. The board’s `admission` says who can join. During the event, that counts as taking part, unless `watching` is set.',
+    'Joins the board, as the signed-in member, or as a guest with a name or a personal link, who gets a cookie. Send that cookie with later requests. The board’s `admission` says who can join. During the event, that counts as taking part, unless `watching` is set. Reading the board or its stream doesn’t, so a visible page sends a join, with `again` if it has joined before.',
   params: boardParams,
   body: participantBody,
   examples: [{ id: '0d5f7f3e-52b6-4c57-9a53-6b1f0f4f2a10', name: 'Bo' }],
@@ -97,7 +97,7 @@ export const commandBoard = operation({
   tag: 'boards',
   access: 'participants',
   summary:
-    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer.',
+    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer. An acting moderator gets `stays-private` only if the command makes the event less private, so unchanged values can be sent again.',
   params: boardParams,
   body: boardCommand,
   examples: [
@@ -105,7 +105,7 @@ export const commandBoard = operation({
     { id: '5b1b8c2c-0f7c-4d3a-a1a4-93d2f3c9c001', type: 'vote', topicId },
   ],
   identify: false,
-  answers: { 200: answer.extend({ guest: z.boolean() }) },
+  answers: { 200: answer.extend({ guest: z.boolean().describe('The same as `me.guest` of the board.') }) },
   refusals: {
     ...refusals,
     401: ['not-joined', 'signed-out'],

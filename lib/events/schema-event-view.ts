@@ -16,7 +16,11 @@ export const eventView = z.strictObject({
   mode: z.enum(eventModes),
   startsAt: z.iso.datetime(),
   endsAt: z.iso.datetime().describe('The planned end.'),
-  overAt: z.iso.datetime().describe('`endsAt`, or when the board was closed, if that was during the event.'),
+  overAt: z.iso
+    .datetime()
+    .describe(
+      '`endsAt`, or when the board was closed, if that was during the event. An earlier close is accepted, but doesn’t end the event.',
+    ),
   timeZone: z.string(),
   hasTime: z.boolean().describe('False for a past event whose time is unknown.'),
   place: z.string().nullable(),

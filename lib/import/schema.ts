@@ -38,7 +38,13 @@ export const importOptions = z.object({
   draft: z.boolean().optional(),
   skip: z.array(z.string().max(3000)).max(10_000).optional(),
   as: z.array(kindChoice).max(1000).optional(),
-  from: z.array(sourceChoice).max(1000).optional(),
+  from: z
+    .array(sourceChoice)
+    .max(1000)
+    .optional()
+    .describe(
+      'Changes a source of one of the preview’s `sets`, such as `[{"path": "_posts", "fact": "day", "source": "field:when"}]`. To choose the day of a file in `disagreements`, send the file as `path`, with a `source` from its `options`.',
+    ),
   publicLinks: z.boolean().optional(),
   publicUrls: z.array(z.string().max(3000)).max(1000).optional(),
   dates: z.enum(['day-first', 'month-first'], { error: tLater('Choose day-first or month-first.') }).optional(),

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
+import { paths } from '#lib/paths'
 import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board-defaults'
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
@@ -65,7 +66,9 @@ export const participantBody = z.strictObject({
     .string()
     .max(200, { error: tLater('That’s too long. The limit is {max} characters.', { max: 200 }) })
     .optional()
-    .describe('The token of a guest’s personal link. Every client that joins with it is the same participant.'),
+    .describe(
+      'The token of a guest’s personal link. Every client that joins with it is the same participant, so take `participantId` from the answer. `sign-in-needed` means that the link isn’t enough for this client.',
+    ),
   keepName: z
     .literal(true)
     .optional()
@@ -74,7 +77,7 @@ export const participantBody = z.strictObject({
     .literal(true)
     .optional()
     .describe(
-      'Merges the guest who joined from this client into the participant of the personal link, or into the signed-in member. An open board does the latter by itself.',
+      'Merges the guest who joined from this client into the participant of the personal link, or into the signed-in member. An open board does the latter by itself, until the event is over.',
     ),
 })
 
@@ -123,7 +126,9 @@ const hideable = {
 export const boardCommand = z.discriminatedUnion(
   'type',
   [
-    z.strictObject({ id, type: z.literal('propose'), title, details, anonymous: z.literal(true).exactOptional() }),
+    z
+      .strictObject({ id, type: z.literal('propose'), title, details, anonymous: z.literal(true).exactOptional() })
+      .describe('The command’s `id` becomes the id of the topic.'),
     z.strictObject({ id, type: z.literal('carry-in'), fromBoardId: id, fromTopicId: id }),
     z.strictObject({ ...topicRef, type: z.literal('edit-topic'), title, details }),
     topicCommand('withdraw-topic'),
@@ -204,20 +209,26 @@ export const boardCommand = z.discriminatedUnion(
     }),
     timeboxCommand('end-timebox'),
     timeboxCommand('continue-topic'),
-    timeboxCommand('finish-topic'),
-    z.strictObject({
-      ...timeboxRef,
-      type: z.literal('next-topic'),
-      topicId: id.describe(
-        'The topic to start at the same table. If it can’t be started, the running topic is only finished.',
+    timeboxCommand('finish-topic').describe('Starts no other topic. Neither does the outcome of a thumb vote.'),
+    z
+      .strictObject({
+        ...timeboxRef,
+        type: z.literal('next-topic'),
+        topicId: id.describe(
+          'The topic to start at the same table. If it is hidden or no longer open, the running topic is only finished, and the entry in `acts` has the `kind` `finish-topic`.',
+        ),
+      })
+      .describe(
+        'Finishes the topic of `timeboxId` and starts `topicId`, as one entry in `acts` with one `undo`. It is refused once that timebox is gone, so two senders never skip a topic.',
       ),
-    }),
     timeboxCommand('hold-outcome'),
-    z.strictObject({
-      ...timeboxRef,
-      type: z.literal('thumb'),
-      value: z.enum(['up', 'sideways', 'down'], { error: tLater('Vote with your thumb up, sideways, or down.') }),
-    }),
+    z
+      .strictObject({
+        ...timeboxRef,
+        type: z.literal('thumb'),
+        value: z.enum(['up', 'sideways', 'down'], { error: tLater('Vote with your thumb up, sideways, or down.') }),
+      })
+      .describe('In a split room, it is refused until the participant has sent `sit`.'),
     handCommand('raise-hand'),
     handCommand('lower-hand'),
     z.strictObject({ id, topicId: expectedId, type: z.literal('call-on'), participantId: id.nullable() }),
@@ -243,7 +254,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ ...hideable, type: z.literal('hide') }),
     z.strictObject({ ...hideable, type: z.literal('restore') }),
   ],
-  { error: tLater('There’s no such command.') },
+  { error: tLater('There’s no such command. You can find all commands in {path}.', { path: paths.api.document() }) },
 )
 
 export type BoardCommand = z.infer<typeof boardCommand>

@@ -124,7 +124,7 @@ export type TakeawayView = z.infer<typeof takeaway> & { pending?: true }
 const person = z.strictObject({
   id,
   name: z.string(),
-  guest: z.boolean(),
+  guest: z.boolean().describe('True only for those who joined with neither a seat nor a session.'),
   moderates: flag,
   hand: count.exactOptional().describe('Their place in the speaking queue of their table, from 1.'),
   table: count.exactOptional().describe('The table that they chose. Missing on a closed board.'),
@@ -134,7 +134,7 @@ export type PersonView = z.infer<typeof person>
 
 const act = z.strictObject({
   id,
-  kind: z.string(),
+  kind: z.string().describe('What was done. Expect new kinds.'),
   by: id.nullable().describe('The participant who did it. Null if a vote decided, or if this viewer may not know.'),
   target: id.nullable().describe('The topic, note or participant that it affected, if this viewer may know.'),
   at: instant,
@@ -212,7 +212,7 @@ export type OwnSecret = z.infer<typeof ownSecret>
 const me = z.strictObject({
   id,
   name: z.string(),
-  guest: z.boolean(),
+  guest: z.boolean().describe('True for a client that joined with a name or a `joinToken`, and isn’t signed in.'),
   hasBoardName: flag.describe('Their name was changed for this board, so they can change it when signed in, too.'),
   moderator: z.boolean(),
   removed: z.boolean(),
@@ -256,13 +256,15 @@ export const boardPage = boardView
     present: count.describe('How many participants are connected.'),
     inRoom: count
       .exactOptional()
-      .describe('During voting: how many participants it waits for, or has counted as `done`. Locked phones count.'),
+      .describe(
+        'During voting: how many participants it waits for, or has counted as `done`. Locked phones count. In the stream, a `presence` event without it leaves it unchanged.',
+      ),
     here: z.array(id).describe('The connected participants. Empty in the public view.'),
     onCall: z
       .array(id)
       .exactOptional()
       .describe(
-        'At a hybrid event: those of `people` who were checked in by their link to the call. Only for organizers and the event’s moderators.',
+        'At a hybrid event: those of `people` who were checked in by their link to the call. Only for organizers and the event’s moderators, and never in the stream.',
       ),
     now: instant.describe('The server’s time, in milliseconds since 1970.'),
     going: z.boolean().describe('Whether this viewer has a confirmed RSVP.'),

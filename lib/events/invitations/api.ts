@@ -30,9 +30,9 @@ export const readAnnouncement = operation({
         .strictObject({
           state: z.literal('sent'),
           at: z.iso.datetime(),
-          mailed: count,
-          waiting: count,
-          failed: count,
+          mailed: count.describe('How many emails were queued.'),
+          waiting: count.describe('How many of `mailed` haven’t left yet.'),
+          failed: count.describe('How many of `mailed` were refused.'),
           finished: z.boolean(),
           late: count,
           ...preview,
