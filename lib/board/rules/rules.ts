@@ -116,7 +116,7 @@ const ACCESS = {
   restore: { by: 'moderators', logged: true, anytime: true },
 } as const satisfies Record<CommandType, Access>
 
-const accessTo = (type: CommandType): Access => ACCESS[type]
+export const accessTo = (type: CommandType): Access => ACCESS[type]
 
 export type LoggedCommand = Extract<
   BoardCommand,

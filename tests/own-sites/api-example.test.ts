@@ -1,0 +1,90 @@
+import { execFile } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { promisify } from 'node:util'
+import { expect, it, onTestFinished } from 'vitest'
+import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
+import { installIfRootOnDebian } from '#tests/commands/testing/debian'
+import { hasProgram, needs } from '#tests/support/needs'
+import { OwnSite } from '#tests/support/own-site'
+
+// The steps that open docs/api.md. They start the discussion of the sample's next event, so each run has its own site.
+
+const [, firstSection = ''] = readFileSync('docs/api.md', 'utf8').split(/^## /m)
+const steps = Array.from(firstSection.matchAll(/```sh\n(.*?)```/gs), ([, lines]) => lines).join('')
+
+const missing = ['curl', 'jq', 'zsh'].filter((program) => !hasProgram(program))
+if (missing.length > 0) installIfRootOnDebian(...missing)
+
+const hasTools = hasProgram('curl') && hasProgram('jq')
+const libfaketime = await findLibfaketime()
+
+it('has no `#` or `!`, which mean something else at a prompt than in a script', () => {
+  expect(steps).not.toMatch(/[#!]/)
+})
+
+it('works in bash, before the event', needs('curl and jq', hasTools), async () => {
+  const { site, event } = await startSample()
+
+  await expectEffects(site, event.id, await runSteps('bash', site))
+})
+
+it(
+  'works in zsh, during the event',
+  needs('curl, jq, zsh and faketime', hasTools && hasProgram('zsh') && libfaketime),
+  async () => {
+    const { site, event } = await startSample()
+    await site.stop()
+    // A site that stops waits only briefly for its database, which must not keep the old clock.
+    await (await site.database()).stop()
+    await site.start(fakeTimeEnv(libfaketime ?? '', new Date(event.startsAt.getTime() + 600_000)))
+
+    await expectEffects(site, event.id, await runSteps('zsh', site))
+  },
+)
+
+/** A new site with the sample, and its next event. */
+async function startSample() {
+  const site = await OwnSite.prepare('api-example')
+  onTestFinished(() => site.remove())
+  await site.start()
+
+  const [event] = await site.rows<{ id: string; startsAt: Date }>(
+    'SELECT "id", "startsAt" FROM "Event" WHERE "startsAt" > now() ORDER BY "startsAt" LIMIT 1',
+  )
+  if (!event) throw new Error('The sample has no upcoming event.')
+
+  return { site, event }
+}
+
+/** Runs the steps, and returns what they print. */
+async function runSteps(shell: string, site: OwnSite): Promise<string> {
+  const script = steps.replace('http://127.0.0.1:3000', site.url)
+  expect(script).toContain(site.url)
+
+  const options = { env: { ...process.env, TMPDIR: site.folder }, timeout: 120_000 }
+  const { stdout } = await promisify(execFile)(shell, ['-e', '-o', 'pipefail', '-c', script], options)
+  return stdout
+}
+
+async function expectEffects(site: OwnSite, eventId: string, printed: string): Promise<void> {
+  expect(printed, 'a request was refused').not.toContain('"type":"about:blank"')
+
+  const rsvps = await site.rows(
+    `SELECT r."eventId", r."status", p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+      WHERE p."email" = 'bo@example.org'`,
+  )
+  expect(rsvps).toEqual([{ eventId, status: 'going', name: 'Bo' }])
+
+  const board = await (await fetch(`${site.url}/api/boards/${eventId}`)).json()
+  expect(board).toMatchObject({ counts: { guests: 0 }, current: { timebox: { endsAt: expect.any(Number) } } })
+  expect(board.topics).toContainEqual(
+    expect.objectContaining({ id: board.current.topicId, title: 'Clock skew', votes: 1 }),
+  )
+  expect(printed).toContain(board.current.timebox.id)
+
+  const [notes] = await site.rows<{ markdown: string }>(
+    `SELECT n."markdown" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
+      WHERE n."status" = 'published' ORDER BY e."startsAt" DESC LIMIT 1`,
+  )
+  expect(printed).toContain(notes?.markdown)
+}
