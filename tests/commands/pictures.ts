@@ -5,6 +5,7 @@ import { openSite } from '#tests/bench/site'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { clearSiteSettings } from '#tests/commands/testing/tally'
 import { takeAllPictures } from '#tests/pictures/all'
+import { openPictureSite } from '#tests/pictures/site'
 import { takePictures } from '#tests/pictures/take'
 
 // npm run pictures: takes the pictures of the README and the manual from the production build with the sample community.
@@ -16,11 +17,14 @@ await runCommand(async (lifecycle) => {
   const chromium = await ensureChromium()
   await lifecycle.open(ensurePrismaClient)
   await lifecycle.open(ensureBuild)
-  const site = await openSite({ stops: lifecycle, size: full, say: printStep })
-  if (process.argv[2] === 'all')
-    printStep(
-      `${await takeAllPictures(site, chromium, process.argv.slice(3), printStep)} pictures are in tests/.results/pictures`,
-    )
-  else for (const path of await takePictures(site, chromium)) printStep(path)
+
+  if (process.argv[2] === 'all') {
+    const site = await openSite({ stops: lifecycle, size: full, say: printStep })
+    const count = await takeAllPictures(site, chromium, process.argv.slice(3), printStep)
+    printStep(`${count} pictures are in tests/.results/pictures`)
+  } else {
+    for (const path of await takePictures(await openPictureSite(lifecycle), chromium)) printStep(path)
+  }
+
   await lifecycle.closeAll()
 })

@@ -5,10 +5,12 @@ import { Client } from 'pg'
 import sharp from 'sharp'
 import { root } from '#lib/cli/command/data-folder'
 import { paths } from '#lib/paths'
-import { listEvents, nextMeeting, type Site } from '#tests/bench/site'
+import type { ListedEvent } from '#tests/bench/site'
 import { offersAndReport, whoIs } from '#tests/pictures/scenes'
 import { enter } from '#tests/pictures/shoot'
+import type { PictureSite } from '#tests/pictures/site'
 import { visit } from '#tests/pictures/state'
+import type { OwnSite } from '#tests/support/own-site'
 
 const folder = join(root, 'docs', 'pictures')
 const width = 1200
@@ -20,9 +22,9 @@ const files = {
 }
 
 /** Takes the pictures of the organizers' manual from a running site with the sample community. Returns their files. */
-export async function takeManualPictures(browser: Browser, site: Site): Promise<string[]> {
-  const next = await nextMeeting(site)
-  const last = (await listEvents(site)).find((event) => event.hasNotes)
+export async function takeManualPictures(browser: Browser, { site, next }: PictureSite): Promise<string[]> {
+  const { events } = (await (await fetch(`${site.url}/api/events`)).json()) as { events: ListedEvent[] }
+  const last = events.find((event) => event.hasNotes)
   if (!last) throw new Error('The sample community has no notes.')
   await mkdir(folder, { recursive: true })
   const context = await enter(browser, site.url, 'organizer')
@@ -78,8 +80,9 @@ export async function takeManualPictures(browser: Browser, site: Site): Promise<
 }
 
 /** Adds offers and a report, which the sample lacks. This comes last, because other pages of Organize count them. */
-async function takePeoplePictures(page: Page, site: Site): Promise<string[]> {
-  const db = new Client({ connectionString: site.databaseUrl })
+async function takePeoplePictures(page: Page, site: OwnSite): Promise<string[]> {
+  const database = await site.database()
+  const db = new Client({ connectionString: database.url })
   await db.connect()
 
   try {
@@ -94,6 +97,7 @@ async function takePeoplePictures(page: Page, site: Site): Promise<string[]> {
     return [erase, offers, await shoot(page, 'reports', 620)]
   } finally {
     await db.end()
+    await database.stop()
   }
 }
 

@@ -202,7 +202,7 @@ export async function offersAndReport(db: Client): Promise<void> {
     { kind: 'volunteer', name: 'Sam Okafor', answers: { help: 'I can greet people and take notes.' } },
   ]
   for (const offer of offers)
-    await insert(db, 'Offer', { id: randomUUID(), ...offer, email: `${offer.kind}@example.org`, confirmedAt: ago(5) })
+    await insert(db, 'Offer', { id: randomUUID(), ...offer, email: `${offer.kind}@example.org`, confirmedAt: 'now' })
 
   const what = 'Someone kept talking over the others, even after the moderator asked them to stop.'
   await insert(db, 'Report', { id: randomUUID(), what, place: 'The last event' })

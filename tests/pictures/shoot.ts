@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 import { root } from '#lib/cli/command/data-folder'
+import { readerTimeZone } from '#tests/pictures/site'
 import { unreadable } from '#tests/support/looks'
 import type { Looker } from '#tests/support/pages'
 
@@ -14,7 +15,7 @@ const heights: Record<number, number> = { 320: 640, 390: 844, 1920: 1080, 2560: 
 
 /** Opens a browser context for this viewer, signed in if needed. */
 export async function enter(browser: Browser, baseURL: string, looker: Looker): Promise<BrowserContext> {
-  const context = await browser.newContext({ baseURL, timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' })
+  const context = await browser.newContext({ baseURL, timezoneId: readerTimeZone, reducedMotion: 'reduce' })
   if (looker !== 'visitor') {
     const answer = await context.request.post('/api/local/sign-in', { data: { role: looker } })
     if (!answer.ok()) throw new Error(`Signing in as ${looker} answered ${answer.status()}.`)
