@@ -86,8 +86,6 @@ class BoardQueue {
 
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
-  /** Outlives an idle queue, so that the first vote after a long talk doesn't wait for the pages' connections. */
-  readonly #knownBoardIds = new Set<Id>()
   readonly #rateLimiter = new CommandRateLimiter()
   readonly #onCommit: (boardId: Id, board: Board) => void
 
@@ -108,8 +106,10 @@ export class BoardQueues {
     )
     if (!admitted.ok) return admitted
 
-    // Clients can send any board id. Check that its event exists, so that a made-up id gets no queue or connection.
-    const exists = this.#knownBoardIds.has(boardId) || (await readEventStatus(db(), boardId)) !== null
+    // Clients can send any board id. Check that its event exists, so that a made-up id gets no queue. Anyone can send
+    // a join, so only commands, which need a signed cookie, use the boards' connections and never wait for pages.
+    const database = request.type === 'join' ? db() : boardDb()
+    const exists = this.#queues.has(boardId) || (await readEventStatus(database, boardId)) !== null
     return exists ? this.#queue(boardId).push(request) : refuseNoSuchBoard()
   }
 
@@ -119,7 +119,6 @@ export class BoardQueues {
 
     const queue = new BoardQueue(boardId, this.#onCommit, () => this.#queues.delete(boardId))
     this.#queues.set(boardId, queue)
-    this.#knownBoardIds.add(boardId)
     return queue
   }
 }

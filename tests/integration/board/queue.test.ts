@@ -1,5 +1,4 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
@@ -51,21 +50,14 @@ it('accepts exactly as many parallel votes as the limit allows', async () => {
   expect(await db().vote.count({ where: { boardId } })).toBe(3)
 })
 
-it('takes the first vote after minutes of talk while pages wait for the database', async () => {
+it('takes the first vote after a pause or a restart while pages wait for the database', async () => {
   const { boardId, guest, topics } = await aVote()
-  const vote = (index: number) =>
-    runBoardCommand(guest, boardId, aCommand({ type: 'vote', topicId: topics[index] ?? '' }))
+  const command = aCommand({ type: 'vote', topicId: topics[0] ?? '' })
+  const withoutQueue = new BoardQueues(() => undefined)
 
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true })
-  try {
-    accepted(await vote(0))
-    await nextTurn()
-    vi.advanceTimersByTime(5 * 60_000)
-  } finally {
-    vi.useRealTimers()
-  }
+  const answer = await whilePagesWait(() => withoutQueue.push(boardId, { type: 'command', claim: guest, command }))
 
-  expect(codeOf(await whilePagesWait(() => vote(1)))).toBe('accepted')
+  expect(codeOf(answer)).toBe('accepted')
 })
 
 it('repeats the first answer to an accepted command, within a batch and later', async () => {
