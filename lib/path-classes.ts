@@ -1,5 +1,6 @@
 // The classes of the site's addresses, for the server and the browser. Each function takes a path without its query
-// string. The gate keeps its own list of what is open (lib/http/gate/open-paths.ts), so no change here opens a route.
+// string. The gate keeps its own list of what is open (lib/http/gate/open-paths.ts). It still relies on this file:
+// static files skip it, `isApiPath` rules out server actions, and `isOffPath` says what a closed site lacks.
 
 type PathClass = (path: string) => boolean
 

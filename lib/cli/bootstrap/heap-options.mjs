@@ -10,7 +10,7 @@ const usableMemory = () => Math.min(process.constrainedMemory?.() || Number.POSI
 
 /**
  * Node's options for a site's process, which V8 reads only at its start. None if the operator's NODE_OPTIONS set the
- * size, because the command line would override them.
+ * size, because the command line would override them. lib/cli/serve/heap.ts tunes the old generation at run time.
  * @type {(env: Record<string, string | undefined>, memory?: number) => string[]}
  */
 export function heapOptionsOf({ NODE_OPTIONS = '' }, memory = usableMemory()) {

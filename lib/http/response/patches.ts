@@ -3,13 +3,13 @@ import { type OutgoingHttpHeaders, ServerResponse } from 'node:http'
 // Next has no hooks for its responses, so we replace their methods, in this module alone. Patches are applied in this
 // order. Each wraps those above it, so Next's output passes them from the bottom up.
 //
-// 1. on arrival          beforeHeaders, beforeEnd   close-on-unread-body.ts
-// 2. after the checks    mapStatus                  next-error-statuses.ts
-// 3. before the gate     onFlushHeaders             buffer-page.ts
-// 4. in the gate         beforeHeaders              lib/http/gate/gate.ts
-// 5. when Next begins    its own compression
-// 6. on an error status  replaceBody                next-error-statuses.ts
-// 7. before the body     bufferBody                 buffer-page.ts
+// step 1 of request-handler.ts   beforeHeaders, beforeEnd   close-on-unread-body.ts
+// step 3                         mapStatus                  next-error-statuses.ts
+// step 5                         onFlushHeaders             buffer-page.ts
+// step 7                         beforeHeaders              lib/http/gate/gate.ts
+// when Next begins               its own compression
+// when it sets an error status   replaceBody                next-error-statuses.ts
+// before it writes the body      bufferBody                 buffer-page.ts
 //
 // `sendInstead` may come at any time, and skips them all.
 

@@ -63,7 +63,7 @@ export function makeRequestHandler(
     // 4. Send a static file.
     if (isStaticFilePath(path, files)) return callHandler(request, context)
 
-    // 5. Give a page its nonce and its buffer.
+    // 5. Make a nonce, and buffer the answer if it is a page.
     steps.setPageHeaders(request, context, site)
     bufferPage(context)
 
