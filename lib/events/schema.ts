@@ -41,8 +41,10 @@ export const eventListQuery = z.object({
     .string()
     .regex(/^\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-5]\d\.\d{3}Z_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, {
       error: tLater('Use the `next` value from an earlier answer.'),
+      abort: true,
     })
-    .refine((text) => !Number.isNaN(Date.parse(text.slice(0, 24))), {
+    // PostgreSQL has no year 0.
+    .refine((text) => new Date(text.slice(0, 24)).getUTCFullYear() > 0, {
       error: tLater('Use the `next` value from an earlier answer.'),
     })
     .optional(),

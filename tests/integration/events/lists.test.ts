@@ -112,7 +112,8 @@ it.each([
   { upcoming: 'soon' },
   { cursor: 'x' },
   { cursor: `2027-13-41T29:00:00.000Z_${newId()}` },
-])('refuses %j', (query) => expect(eventListQuery.safeParse(query).success).toBe(false))
+  { cursor: `0000-01-01T00:00:00.000Z_${newId()}` },
+])('refuses %j with one message', (query) => expect(eventListQuery.safeParse(query).error?.issues).toHaveLength(1))
 
 it('shows twenty events per page, whatever the total', async () => {
   await someEvents(eventsPerPage + 4)
