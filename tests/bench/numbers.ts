@@ -27,8 +27,15 @@ export async function inTurn<Side extends string>(
   const runs = new Map<Side, Figures[]>()
   const names = Object.keys(sides) as Side[]
   for (let round = 0; round < rounds; round++)
-    for (const name of names) runs.set(name, [...(runs.get(name) ?? []), await sides[name]()])
+    for (const name of names) runs.set(name, [...(runs.get(name) ?? []), await runSide(name, sides[name])])
   return Object.fromEntries(names.map((name) => [name, mediansOf(runs.get(name) ?? [])])) as Record<Side, Figures>
+}
+
+/** Names the side in an error, since a failure of the yardstick looks like one of ours. */
+function runSide(name: string, run: Run): Promise<Figures> {
+  return run().catch((cause: Error) => {
+    throw new Error(`${name}: ${cause.message}`, { cause })
+  })
 }
 
 function mediansOf(runs: readonly Figures[]): Figures {

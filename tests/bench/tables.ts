@@ -54,6 +54,10 @@ async function seated(bench: Bench, site: Site, boardId: string, people: number,
   const moderate = async (command: object) => (await sendCommand(room, room.moderator, command)).id
   if (tables > 1) await moderate({ type: 'set-tables', count: tables })
   await moderate({ type: 'set-phase', phase: 'discussing' })
+  // A thumb vote counts the moderator only at a table, and with an open board.
+  if (tables > 1) await moderate({ type: 'sit', table: 1 })
+  await openPhone(bench, room, room.moderator, 1)
+
   const phones: Phone[] = []
   for (const [at, { cookie }] of room.guests.entries()) {
     const table = (at % tables) + 1
@@ -77,7 +81,6 @@ async function seated(bench: Bench, site: Site, boardId: string, people: number,
     await Promise.all(own.map((phone) => phone.until(`"roundId":"${timeboxId}"`)))
   }
 
-  // The moderator chose no table, and so counts at the first.
   const headsAt = (table: number) => people / tables + (table === 1 ? 1 : 0)
   return {
     runTimebox: () => Promise.all(played.map(runAt)),
