@@ -58,9 +58,10 @@ export function useRefreshOnReturn(): OnChange {
     return () => stop.abort()
   }, [positions])
 
+  // On a slow device, the page can arrive without a render in which `isReturning` was true. So the path counts too.
   useLayoutEffect(() => {
-    if (!isReturning) positions.restore()
-  }, [isReturning, positions])
+    if (!isReturning && shownPath === location.pathname) positions.restore()
+  }, [isReturning, shownPath, positions])
 
   return useCallback((request) => {
     copies.current = 'outdated'
