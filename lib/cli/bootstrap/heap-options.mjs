@@ -1,12 +1,9 @@
-import { totalmem } from 'node:os'
-import process from 'node:process'
+import { usableMemory } from '../../programs/memory.mjs'
 
 /** The limit of each half of V8's young generation, in MB. `npm run bench -- heap` compares it with others. */
 const semiSpaceMb = 16
 /** Node 24 takes at most a 64th of the memory by itself. With this much or less, our limit would only raise that. */
 const smallMemory = 64 * semiSpaceMb * 2 ** 20
-
-const usableMemory = () => Math.min(process.constrainedMemory?.() || Number.POSITIVE_INFINITY, totalmem())
 
 /**
  * Node's options for a site's process, which V8 reads only at its start. None if the operator's NODE_OPTIONS set the

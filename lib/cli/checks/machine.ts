@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { totalmem } from 'node:os'
 import { runChildProgram } from '#lib/cli/command/run'
 import { measureDiskSpace } from '#lib/db/disk-space'
 import { checkPictures } from '#lib/health/rules'
 import { canDrawPictures } from '#lib/images/can-draw'
+import { usableMemory } from '../../programs/memory.mjs'
 import { type Finding, fine, problem, unknown } from './finding.ts'
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`
@@ -12,7 +12,7 @@ export const hasSystemd = (): boolean => existsSync('/run/systemd/system')
 
 function measureMemory(): { memory: number; swap: number } {
   const info = existsSync('/proc/meminfo') ? readFileSync('/proc/meminfo', 'utf8') : ''
-  const memory = Math.min(process.constrainedMemory() || Number.POSITIVE_INFINITY, totalmem())
+  const memory = usableMemory()
   return { memory, swap: Number(/^SwapTotal:\s*(\d+)/m.exec(info)?.[1] ?? 0) * 1024 }
 }
 

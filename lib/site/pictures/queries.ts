@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
-import { totalmem } from 'node:os'
 import type { Sharp, SharpConstructor } from 'sharp'
 import { loadSharp } from '#lib/images/load-sharp'
 import { lruCache } from '#lib/lru'
 import { ok, type Result } from '#lib/result'
+import { usableMemory } from '../../programs/memory.mjs'
 import {
   checkPicture,
   checkPictureMemory,
@@ -78,7 +78,7 @@ const databaseMemory = 100_000_000
 
 /** The bytes left of the machine's or container's memory. Not `process.availableMemory`, which counts cached files as used. */
 function freeMemory(): number {
-  const limit = Math.min(process.constrainedMemory() || Number.POSITIVE_INFINITY, totalmem())
+  const limit = usableMemory()
   return limit - process.memoryUsage.rss() - (process.env.DATABASE_URL ? 0 : databaseMemory)
 }
 
