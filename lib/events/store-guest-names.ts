@@ -11,13 +11,14 @@ import { maySeeEmailAddresses } from './policy.ts'
 export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chathamHouse" AND e."overAt" > now()
   AND r."refusedName" IS NOT TRUE AND r."seatedFrom" IS NULL AND r."doorName" IS NULL`
 
-/** SQL for the people who agreed to be named on an event's page, as a guest, a role holder or a moderator. */
-export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
-  SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
-  UNION SELECT r."personId" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" JOIN "Event" e ON e."id" = r."eventId"
-   WHERE e."id" = ${eventId}::uuid AND r."status" <> 'cancelled' AND ${rememberedNameApplies}
-  UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
-  UNION SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid AND "named")`
+/**
+ * SQL: whether person `p`, with their RSVP `r`, if any, agreed to be named at event `e`, as a guest, a role holder or a moderator.
+ * It must not read other RSVPs: for an event that its statistics don't know yet, PostgreSQL would repeat that for each guest.
+ */
+export const agreedToBeNamed = Prisma.sql`(
+  (r."status" <> 'cancelled' AND (r."named" OR ${rememberedNameApplies})) IS TRUE
+  OR EXISTS (SELECT FROM "EventRole" WHERE "eventId" = e."id" AND "personId" = p."id" AND "named")
+  OR EXISTS (SELECT FROM "EventModerator" WHERE "eventId" = e."id" AND "personId" = p."id" AND "named"))`
 
 /** Whether the site may show the name of the person `p`: they have one, and no organizer hid it or blocked them. */
 export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
@@ -25,11 +26,11 @@ export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS 
 /** Seated guests who agreed to be named, oldest RSVP first. Empty unless the event is published and not over. */
 export async function listPublicGuestNames(eventId: string, limit: number): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
-    SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
-      JOIN "Rsvp" r ON r."personId" = n."personId" AND r."eventId" = ${eventId}::uuid AND r."status" = 'going'
+    SELECT p."name" FROM "Rsvp" r
       JOIN "Event" e ON e."id" = r."eventId" AND event_is_published_and_upcoming(e, clock_timestamp())
       JOIN "Person" p ON p."id" = r."personId"
-     WHERE ${isNameVisible} ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
+     WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${agreedToBeNamed} AND ${isNameVisible}
+     ORDER BY r."queuedAt", r."id" LIMIT ${limit}`
   return found.map(({ name }) => name)
 }
 

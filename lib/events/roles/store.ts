@@ -25,9 +25,8 @@ export type RoleHolderRow = {
 async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]> {
   return tx.$queryRaw<RoleHolderRow[]>`
     ${prepared} SELECT h."role", p."id" AS "personId", p."name", p."email", h."waits",
-      p."id" IN ${agreedToBeNamed(eventId)} AS "agreed", p."id" IN ${agreedToBeNamed(eventId)} AND ${isNameVisible} AS "named",
-      EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid AND r."personId" = p."id"
-        AND r."status" = 'going') AS "hasSeat"
+      ${agreedToBeNamed} AS "agreed", ${agreedToBeNamed} AND ${isNameVisible} AS "named",
+      (r."status" = 'going') IS TRUE AS "hasSeat"
       FROM (
         SELECT 'moderator' AS "role", "personId", false AS "waits", NULL AS "createdAt"
           FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid
@@ -35,6 +34,8 @@ async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]
         SELECT "role", "personId", "role" IN ('moderator', 'host') AND NOT "accepted", "createdAt"
           FROM "EventRole" WHERE "eventId" = ${eventId}::uuid) h
       JOIN "Person" p ON p."id" = h."personId"
+      JOIN "Event" e ON e."id" = ${eventId}::uuid
+      LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = p."id"
      ORDER BY array_position(${[...eventRoles]}::text[], h."role"), h."createdAt" NULLS FIRST, ${alphabeticalSql('p."name"')}, p."id"`
 }
 

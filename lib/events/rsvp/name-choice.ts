@@ -15,7 +15,7 @@ type Seat = { eventId: string; personId: string }
 /** How the checkboxes start for this person. `personId` is null for someone whom the site doesn't know yet. */
 export async function readNameChoice(tx: Tx, eventId: string, personId: string | null): Promise<NameChoice> {
   const [choice] = await tx.$queryRaw<NameChoice[]>`
-    ${prepared} SELECT (p."id" IN ${agreedToBeNamed(eventId)} OR ${rememberedNameApplies}) IS TRUE AS "named",
+    ${prepared} SELECT (${agreedToBeNamed} OR ${rememberedNameApplies}) IS TRUE AS "named",
            CASE WHEN NOT e."chathamHouse" THEN p."alwaysNamed" IS TRUE END AS "alwaysNamed"
       FROM "Event" e LEFT JOIN "Person" p ON p."id" = ${personId}::uuid
       LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = p."id"

@@ -1,0 +1,41 @@
+import { beforeEach, expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { readNameChoice } from '#lib/events/rsvp/name-choice'
+import { listPublicGuestNames } from '#lib/events/store-guest-names'
+import { anEvent, aPerson } from '#tests/support/factories'
+import { rowsReadBy } from '#tests/support/rows-read'
+
+// After an invitation, seats fill before PostgreSQL renews its statistics. Its planner then expects one guest, and may
+// repeat a subquery for each.
+
+const guests = 500
+let eventId: string
+
+async function anEventWithGuests(count: number): Promise<string> {
+  const { id } = await anEvent()
+  await db().$executeRaw`
+    WITH people AS (
+      INSERT INTO "Person" ("id", "email", "name")
+      SELECT gen_random_uuid(), gen_random_uuid() || '@example.org', 'Guest' FROM generate_series(1, ${count}::int)
+      RETURNING "id")
+    INSERT INTO "Rsvp" ("id", "eventId", "personId", "status", "queuedAt")
+    SELECT gen_random_uuid(), ${id}::uuid, "id", 'going', clock_timestamp() FROM people`
+
+  return id
+}
+
+beforeEach(async () => {
+  await anEventWithGuests(30)
+  await db().$executeRaw`ANALYZE "Event", "Person", "Rsvp", "EventRole", "EventModerator"`
+  eventId = await anEventWithGuests(guests)
+})
+
+it('reads a few rows for each guest to list their names', async () => {
+  expect(await rowsReadBy(() => listPublicGuestNames(eventId, 12))).toBeLessThan(10 * guests)
+})
+
+it('does not compare guests with each other to find one person’s choice of name', async () => {
+  const { id } = await aPerson('Ana')
+
+  expect(await rowsReadBy(() => readNameChoice(db(), eventId, id))).toBeLessThan(10 * guests)
+})
