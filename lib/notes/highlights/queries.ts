@@ -1,8 +1,10 @@
+import { hash } from 'node:crypto'
 import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { lruCache } from '#lib/lru'
 import { type TakeawayWithTopic, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
 
 // What an upcoming event shows of the last one's notes. Drafts are never included, not even for organizers.
@@ -12,7 +14,7 @@ export type Highlights = {
   title: string
   startsAt: Date
   timeZone: string
-  takeaways: TakeawayWithTopic[]
+  takeaways: readonly TakeawayWithTopic[]
 }
 
 const maxTakeaways = 3
@@ -24,10 +26,20 @@ const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AN
  * because the page labels them "last time".
  */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
-  const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { tree: Root })[]>`
-    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"
+  const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { treeJson: string })[]>`
+    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"::text AS "treeJson"
       FROM ${published} WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid))`
   if (!row) return null
-  const { tree, ...event } = row
-  return { ...event, takeaways: takeawaysWithTopicsOf(tree, maxTakeaways) }
+
+  const { treeJson, ...event } = row
+  return { ...event, takeaways: takeawaysIn(treeJson) }
+}
+
+// After an invitation, everyone's page reads the same notes. The key is their content, so an edit shows at once.
+const takeawaysCache = lruCache<TakeawayWithTopic[]>(50)
+
+function takeawaysIn(treeJson: string): readonly TakeawayWithTopic[] {
+  return takeawaysCache(hash('sha256', treeJson), () =>
+    takeawaysWithTopicsOf(JSON.parse(treeJson) as Root, maxTakeaways),
+  )
 }

@@ -72,6 +72,20 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   expect(await shown()).toEqual([null, null])
 })
 
+it('shows a corrected takeaway at once', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const [last, next] = [await held('2024-01-01'), await anEvent()]
+  const shown = async () => (await getCarryOversAndLastHighlights(visitor, next.id)).lastTime?.takeaways
+  await write(olga, last.id, ['Zoë says "add jitter" 🎲'])
+  await publish(olga, last.id)
+  expect(await shown()).toEqual([{ text: 'Zoë says "add jitter" 🎲', topic: 'Clocks' }])
+
+  const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId: last.id } })
+  valued(await publishNotes(olga, last.id, { markdown: markdown.replace('Zoë', 'One'), revision }))
+
+  expect(await shown()).toEqual([{ text: 'One says "add jitter" 🎲', topic: 'Clocks' }])
+})
+
 it('takes as last time the latest event that was held, and prefers the same series', async () => {
   const olga = await aMember('Olga', 'organizer')
   const [january, february] = [await held('2024-01-01'), await held('2024-02-01')]
