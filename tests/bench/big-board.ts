@@ -28,7 +28,7 @@ export async function measureBigBoard(bench: Bench): Promise<Findings> {
   const browser = await openBrowser(bench)
   const load = (path: string, signs: Signs) => () => openPage(browser, room, site.url + path, signs)
   const found = await inTurn(loads, {
-    board: load(paths.board(slug), { live: '.connection.on', form: 'form.proposes', cards: room.topics.length }),
+    board: load(paths.board(slug), { live: '.connection.on', form: 'form.topic-form', cards: room.topics.length }),
     empty: load(emptyPage, { live: 'body', form: 'body', cards: 0 }),
   })
   const drawn = await drawnByVotes(browser, room, site.url + paths.board(slug))
