@@ -1,17 +1,16 @@
 import { paths } from '#lib/paths'
 import type { Bench, Findings, Part } from '#tests/bench/bench'
-import { measureFonts } from '#tests/bench/bytes'
 import { release } from '#tests/bench/clone'
 import { arrivalsPerSecond, timeArrivals, timeInvited } from '#tests/bench/invited'
 import { runLoad } from '#tests/bench/load'
 import { addMembers, addOrganizer } from '#tests/bench/members'
 import { inTurn, pairOf, type Run } from '#tests/bench/numbers'
 import { openRelease, releaseNote } from '#tests/bench/release'
-import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
+import { nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Asked, row } from '#tests/bench/table'
 
 /** Our site, and the earlier release if it is available. */
-type Sites = { ours: Site; old: Site | null }
+export type Sites = { ours: Site; old: Site | null }
 type SignedInPage = { path: string; contains: string; cookie: string }
 type Arrival = (bench: Bench, sites: Sites) => Promise<Findings>
 
@@ -35,56 +34,9 @@ export function arrivals(...ways: Arrival[]): Part {
       rows: found.flatMap(({ rows }) => rows),
       notes: [
         ...found.flatMap(({ notes }) => notes),
-        `Memory: VmHWM of the server's process with its worker, without a limit. ${releaseNote(old)} It gets no visitors and no organizers.`,
+        `Memory: VmHWM of the server's process with its worker, without a limit. ${releaseNote(old)}`,
       ],
     }
-  }
-}
-
-/** The pages and pictures that visitors get from the cache. */
-export async function visits(bench: Bench, { ours: site }: Sites): Promise<Findings> {
-  bench.say('crowd: visits')
-  const { connections: clients, rounds } = bench.size
-  const next = await nextMeeting(site)
-  const noted = await meetingWithNotes(site)
-  const [cover] =
-    /\/covers\/tables\/[\w-]+\.svg/.exec(await (await fetch(site.url + paths.event(next.slug))).text()) ?? []
-  if (!cover) throw new Error('The next event has no generated cover.')
-  const loads = (seconds: number) => {
-    const load = (path: string, contains: string) => () =>
-      runLoad({ kind: 'pages', port: site.port, path, contains, headers: zipped, clients, seconds })
-    return {
-      'event page': load(paths.event(next.slug), next.title),
-      tracked: load(`${paths.event(next.slug)}?utm_source=linkedin&fbclid={visit}`, next.title),
-      home: load(paths.home(), next.title),
-      events: load(paths.events(), next.title),
-      'all notes': load(paths.allNotes(), paths.notes(noted.slug)),
-      'notes of an event': load(paths.notes(noted.slug), `Notes from ${noted.title}`),
-      library: load(paths.resources(), paths.resource('')),
-      'generated cover': load(cover, '</svg>'),
-      'link preview': load(paths.eventPicture(next.slug), 'IEND'),
-      time: load(paths.api.time(), '"now"'),
-    }
-  }
-  await inTurn(1, loads(bench.size.warmUpSeconds / 2))
-  const { tracked, time, ...pages } = await inTurn(rounds, loads(bench.size.seconds * 0.75))
-  return {
-    rows: [
-      ...Object.entries(pages).map(([name, figures]) =>
-        row(`${name} for visitors, gzip, requests/s; /api/time`, pairOf('perSecond', figures, time), '', atLeast(1)),
-      ),
-      row(
-        'event page with utm_source and fbclid, requests/s; without',
-        pairOf('perSecond', tracked, pages['event page']),
-        '',
-        atLeast(0.9),
-      ),
-      await measureFonts(bench, site),
-    ],
-    notes: [
-      `Visits: ${clients} keep-alive connections without cookies, while nothing changes; every response is unpacked and checked. ` +
-        'Each visit has an fbclid of its own. Fonts: every font file that Chromium requests with an empty cache.',
-    ],
   }
 }
 
@@ -104,18 +56,22 @@ export async function eventPageOfMember(bench: Bench, site: Site): Promise<Run> 
   return warmedUp(bench, site, { path: paths.event(slug), contains: 'Member 1', cookie })
 }
 
+async function organizeHome(bench: Bench, site: Site): Promise<Run> {
+  return warmedUp(bench, site, { path: paths.organize(), contains: 'Next event', cookie: await addOrganizer(site) })
+}
+
 /** The event page of a member and Organize's home, which are rendered each time. */
 export async function members(bench: Bench, { ours, old }: Sites): Promise<Findings> {
   bench.say('crowd: members')
   const { connections: clients, rounds } = bench.size
   // With a limit of the operator's, the site leaves garbage collection as Node has it.
   const roomy = await openSite(bench, undefined, { settings: { NODE_OPTIONS: '--max-old-space-size=4096' } })
-  const organize = { path: paths.organize(), contains: 'Next event', cookie: await addOrganizer(ours) }
   const sides = {
     ours: await eventPageOfMember(bench, ours),
-    organize: await warmedUp(bench, ours, organize),
+    organize: await organizeHome(bench, ours),
     roomy: await eventPageOfMember(bench, roomy),
     old: old ? await eventPageOfMember(bench, old) : none,
+    oldOrganize: old ? await organizeHome(bench, old) : none,
   }
   const found = await inTurn(rounds, sides)
   const beside = (side: keyof typeof sides) => pairOf('perSecond', found.ours, found[side])
@@ -124,6 +80,7 @@ export async function members(bench: Bench, { ours, old }: Sites): Promise<Findi
       row(`event page of a member, gzip, requests/s; ${release.name}`, beside('old'), '', null),
       row('the same; with Node’s own heap of up to 4 GB', beside('roomy'), '', atLeast(0.9)),
       row('Organize’s home; event page of a member', pairOf('perSecond', found.organize, found.ours), '', atLeast(0.8)),
+      row(`Organize’s home; ${release.name}`, pairOf('perSecond', found.organize, found.oldOrganize), '', null),
     ],
     notes: [`Members: ${clients} connections of one member who has no RSVP; every response must have their name.`],
   }

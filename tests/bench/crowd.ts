@@ -1,11 +1,12 @@
-import { arrivals, invited, members, visits } from '#tests/bench/arrivals'
+import { arrivals, invited, members } from '#tests/bench/arrivals'
 import type { Findings, Part } from '#tests/bench/bench'
 import { measureConfirms } from '#tests/bench/confirms'
 import { measureStorm } from '#tests/bench/storm'
 import { measureTables } from '#tests/bench/tables'
+import { visits } from '#tests/bench/visits'
 import { measureVotes } from '#tests/bench/votes'
 
-/** Runs these parts with at most three rounds, so that all of them take about ten minutes. */
+/** Runs these parts with at most three rounds, since together they are long. */
 function inShort(...parts: Part[]): Part {
   return async (given) => {
     const bench = { ...given, size: { ...given.size, rounds: Math.min(given.size.rounds, 3), otherStorms: [] } }
