@@ -21,9 +21,12 @@ export async function timeInvited(site: Site, people: number, atOnce: number): P
   setTestEnv({ secret: site.identity.secret })
   const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, site, people))
   const agent = new Agent({ keepAlive: true, maxSockets: atOnce })
-  const left = guests.values()
+  const left = guests.entries()
   const client = async () => {
-    for (const guest of left) await takeSeat(agent, site, guest)
+    for (const [index, guest] of left) {
+      await takeSeat(agent, site, guest)
+      await renewStatisticsOfRelease(site, index)
+    }
   }
   const began = performance.now()
   await Promise.all(Array.from({ length: atOnce }, client)).finally(() => agent.destroy())
@@ -57,6 +60,7 @@ export async function timeArrivals(site: Site, seconds: number): Promise<Figures
         const files = String(textOf(page)).matchAll(/(?:src|href)="(\/(?:covers|pictures|_next\/static)\/[^"]+)"/g)
         await Promise.all([...files].map(([, path = '']) => load(path)))
       })
+      await renewStatisticsOfRelease(site, index)
     } finally {
       agent.destroy()
     }
@@ -64,6 +68,14 @@ export async function timeArrivals(site: Site, seconds: number): Promise<Figures
   await Promise.all(guests.map(arrive))
   await checkSeatsAndMail(site, eventId, people)
   return { p95: percentile(delays, 0.95) }
+}
+
+/** 0.7.0 runs out of connections if seats fill before PostgreSQL renews its statistics. Our site gets no such help. */
+async function renewStatisticsOfRelease(site: Site, guestIndex: number): Promise<void> {
+  const isDue = guestIndex % 50 === 0
+  if (!isDue || !site.isRelease || release.name !== '0.7.0') return
+
+  await withDatabase(site.databaseUrl, (client) => client.query('ANALYZE "Person", "Rsvp"'))
 }
 
 function checkSeatsAndMail(site: Site, eventId: string, people: number): Promise<void> {
