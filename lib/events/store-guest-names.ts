@@ -13,7 +13,7 @@ export const rememberedNameApplies = Prisma.sql`p."alwaysNamed" AND NOT e."chath
 
 /**
  * SQL: whether person `p`, with their RSVP `r`, if any, agreed to be named at event `e`, as a guest, a role holder or a moderator.
- * It must not read other RSVPs: for an event that its statistics don't know yet, PostgreSQL would repeat that for each guest.
+ * It must not read other RSVPs: with outdated statistics, PostgreSQL would read them again for each guest.
  */
 export const agreedToBeNamed = Prisma.sql`(
   (r."status" <> 'cancelled' AND (r."named" OR ${rememberedNameApplies})) IS TRUE

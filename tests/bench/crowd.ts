@@ -6,7 +6,7 @@ import { measureTables } from '#tests/bench/tables'
 import { visits } from '#tests/bench/visits'
 import { measureVotes } from '#tests/bench/votes'
 
-/** Runs these parts with at most three rounds, since together they are long. */
+/** Runs these parts with at most three rounds, to keep the whole run short. */
 function inShort(...parts: Part[]): Part {
   return async (given) => {
     const bench = { ...given, size: { ...given.size, rounds: Math.min(given.size.rounds, 3), otherStorms: [] } }

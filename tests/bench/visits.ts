@@ -13,7 +13,7 @@ type Target = { name: string; port: number; path: string; contains: string }
 
 const eventPage = 'event page'
 const trackedPage = 'event page with utm_source and fbclid'
-const time = '/api/time'
+const timeRoute = '/api/time'
 
 const ofRelease = (name: string) => `${name} of ${release.name}`
 
@@ -24,7 +24,7 @@ export async function visits(bench: Bench, { ours, old }: Sites): Promise<Findin
 
   const ourTargets = await findTargets(ours)
   const oldTargets = old ? await findTargets(old) : []
-  // Sorted by name, each address is loaded from both sites in a row, before the machine's speed changes.
+  // Sorting puts both sites' runs of an address together, so that the machine's load affects them equally.
   const targets = [...ourTargets, ...oldTargets.map((target) => ({ ...target, name: ofRelease(target.name) }))]
   targets.sort((one, other) => one.name.localeCompare(other.name))
 
@@ -46,7 +46,7 @@ async function findTargets(site: Site): Promise<Target[]> {
 
   const page = await (await fetch(site.url + paths.event(next.slug))).text()
   const [cover] = /\/covers\/tables\/[\w-]+\.svg/.exec(page) ?? []
-  if (!cover) throw new Error('The next event has no generated cover.')
+  if (!cover) throw new Error(`The next event of ${site.isRelease ? release.name : 'our site'} has no generated cover.`)
 
   const target = (name: string, path: string, contains: string) => ({ name, port: site.port, path, contains })
   return [
@@ -59,7 +59,7 @@ async function findTargets(site: Site): Promise<Target[]> {
     target('library', paths.resources(), paths.resource('')),
     target('generated cover', cover, '</svg>'),
     target('link preview', paths.eventPicture(next.slug), 'IEND'),
-    target(time, paths.api.time(), '"now"'),
+    target(timeRoute, paths.api.time(), '"now"'),
   ]
 }
 
@@ -71,12 +71,15 @@ function loadsOf(targets: Target[], clients: number, seconds: number): Record<st
 
 function rowsOf(targets: Target[], found: Record<string, Figures>): Row[] {
   const names = targets.map(({ name }) => name)
-  const cached = names.filter((name) => name !== trackedPage && name !== time)
+  const cached = names.filter((name) => name !== trackedPage && name !== timeRoute)
   const rates = (name: string, yardstick: string) => pairOf('perSecond', found[name] ?? {}, found[yardstick])
 
   return [
     ...cached.map((name) =>
-      row(`${name} for visitors, gzip, requests/s; ${time}`, rates(name, time), '', { figure: 'ratio', atLeast: 1 }),
+      row(`${name} for visitors, gzip, requests/s; ${timeRoute}`, rates(name, timeRoute), '', {
+        figure: 'ratio',
+        atLeast: 1,
+      }),
     ),
     row(`${trackedPage}, requests/s; without`, rates(trackedPage, eventPage), '', { figure: 'ratio', atLeast: 0.9 }),
     ...names.map((name) => row(`${name}, requests/s; ${release.name}`, rates(name, ofRelease(name)), '', null)),

@@ -14,6 +14,7 @@ type Seat = { eventId: string; personId: string }
 
 /** How the checkboxes start for this person. `personId` is null for someone whom the site doesn't know yet. */
 export async function readNameChoice(tx: Tx, eventId: string, personId: string | null): Promise<NameChoice> {
+  // The remembered choice also checks the box for someone with no RSVP, or a canceled one.
   const [choice] = await tx.$queryRaw<NameChoice[]>`
     ${prepared} SELECT (${agreedToBeNamed} OR ${rememberedNameApplies}) IS TRUE AS "named",
            CASE WHEN NOT e."chathamHouse" THEN p."alwaysNamed" IS TRUE END AS "alwaysNamed"

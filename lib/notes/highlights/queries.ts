@@ -26,19 +26,20 @@ const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AN
  * because the page labels them "last time".
  */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
+  // The tree comes as text, so that it is parsed only on a cache miss.
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { treeJson: string })[]>`
     ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"::text AS "treeJson"
       FROM ${published} WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid))`
   if (!row) return null
 
   const { treeJson, ...event } = row
-  return { ...event, takeaways: takeawaysIn(treeJson) }
+  return { ...event, takeaways: cachedTakeawaysOf(treeJson) }
 }
 
 // After an invitation, everyone's page reads the same notes. The key is their content, so an edit shows at once.
 const takeawaysCache = lruCache<TakeawayWithTopic[]>(50)
 
-function takeawaysIn(treeJson: string): readonly TakeawayWithTopic[] {
+function cachedTakeawaysOf(treeJson: string): readonly TakeawayWithTopic[] {
   return takeawaysCache(hash('sha256', treeJson), () =>
     takeawaysWithTopicsOf(JSON.parse(treeJson) as Root, maxTakeaways),
   )

@@ -26,15 +26,22 @@ async function anEventWithGuests(count: number): Promise<string> {
 
 beforeEach(async () => {
   await anEventWithGuests(30)
-  await db().$executeRaw`ANALYZE "Event", "Person", "Rsvp", "EventRole", "EventModerator"`
+  // FULL also drops the empty pages that earlier tests left, which would change the plans.
+  await db().$executeRaw`VACUUM (FULL, ANALYZE) "Event", "Person", "Rsvp", "EventRole", "EventModerator"`
   eventId = await anEventWithGuests(guests)
 })
 
-it('reads a few rows for each guest to list their names', async () => {
+it.each([
+  ['no one', false, 0],
+  ['everyone', true, 12],
+])('reads a few rows per guest to list names if %s agreed to be named', async (_, named, count) => {
+  await db().rsvp.updateMany({ data: { named } })
+
+  expect(await listPublicGuestNames(eventId, 12)).toHaveLength(count)
   expect(await rowsReadBy(() => listPublicGuestNames(eventId, 12))).toBeLessThan(10 * guests)
 })
 
-it('does not compare guests with each other to find one person’s choice of name', async () => {
+it('reads at most a few rows per guest to find whether one person is named', async () => {
   const { id } = await aPerson('Ana')
 
   expect(await rowsReadBy(() => readNameChoice(db(), eventId, id))).toBeLessThan(10 * guests)
