@@ -28,8 +28,8 @@ export async function measureBigBoard(bench: Bench): Promise<Findings> {
   const browser = await openBrowser(bench)
   const load = (path: string, signs: Signs) => () => openPage(browser, room, site.url + path, signs)
   const found = await inTurn(loads, {
-    board: load(paths.board(slug), { live: '.connection.on', form: 'form.topic-form', cards: room.topics.length }),
-    empty: load(emptyPage, { live: 'body', form: 'body', cards: 0 }),
+    board: load(paths.board(slug), { live: '.connection.on', cards: room.topics.length }),
+    empty: load(emptyPage, { live: 'body', cards: 0 }),
   })
   const drawn = await drawnByVotes(browser, room, site.url + paths.board(slug))
   const what = `board of ${bigTopics} topics, ${bigCommands.toLocaleString('en')} commands`
@@ -51,7 +51,7 @@ export async function measureBigBoard(bench: Bench): Promise<Findings> {
     ],
     notes: [
       `Big board, ${loads} loads each: a guest who has joined opens it in a new browser context at 4x CPU slowdown, on a fast ` +
-        `network. Open: the later of its largest paint and the frame after the form and the first ${IN_SIGHT} cards, which fill the window, ` +
+        `network. Open: the later of its largest paint and the frame after the first ${IN_SIGHT} cards, which fill the window, ` +
         'are rendered; live: its stream is connected (for the empty page: its body exists); whole: all cards are rendered, even ' +
         'those out of view. Drawn anew counts cards in which React changed the props of any element, until the response, the ' +
         "stream's patch and, for one's own vote, the viewer's own part have been painted.",
@@ -73,12 +73,12 @@ async function lengthenLog(room: Room, length: number): Promise<void> {
   await Promise.all(Array.from({ length: Math.min(AT_ONCE, PEOPLE) }, (_, worker) => send(worker)))
 }
 
-/** Selectors that show that a page is live and usable, and the final number of cards. */
-type Signs = { live: string; form: string; cards: number }
+/** A selector that shows that a page is live, and the final number of cards. */
+type Signs = { live: string; cards: number }
 type Opening = { paintedAt: number; fullAt: number; liveAt: number; wholeAt: number }
 
 /** Runs in the page before its own scripts. Records when it was painted, full, live and complete, in ms since navigation. */
-function watchOpening([{ live, form, cards }, inSight]: readonly [signs: Signs, inSight: number]): void {
+function watchOpening([{ live, cards }, inSight]: readonly [signs: Signs, inSight: number]): void {
   const opening = globalThis as Partial<Opening>
   let isFull = false
   new PerformanceObserver((list) => {
@@ -88,7 +88,7 @@ function watchOpening([{ live, form, cards }, inSight]: readonly [signs: Signs, 
   const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work))
   new MutationObserver((_, observer) => {
     const count = document.querySelectorAll('li.topic').length
-    if (!isFull && document.querySelector(form) && count >= Math.min(inSight, cards)) {
+    if (!isFull && document.body && count >= Math.min(inSight, cards)) {
       isFull = true
       afterFrame(() => Object.assign(opening, { fullAt: performance.now() }))
     }

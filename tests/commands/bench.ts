@@ -2,7 +2,8 @@ import { parseArgs } from 'node:util'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
-import { full, quick } from '#tests/bench/bench'
+import { full, type Part, quick } from '#tests/bench/bench'
+import { measureBigBoard } from '#tests/bench/big-board'
 import { crowdPieces } from '#tests/bench/crowd'
 import { machineFacts } from '#tests/bench/facts'
 import { parts } from '#tests/bench/parts'
@@ -13,7 +14,7 @@ import { clearSiteSettings } from '#tests/commands/testing/tally'
 // npm run bench [-- PART...]: prints performance figures, each next to a baseline from the same run. With --quick, each
 // part takes one second, as a smoke test.
 
-const known = { ...parts, ...crowdPieces, ...screensPieces }
+const known: Record<string, Part> = { ...parts, ...crowdPieces, 'board:big': measureBigBoard, ...screensPieces }
 
 await runCommand(async (lifecycle) => {
   const { names, isQuick } = readCommandLine()
