@@ -5,7 +5,7 @@ import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/dump'
 import { guestWords, saveSeatButton } from '#tests/support/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { insertion, rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
+import { awaitMail, freshAddress, linkTo, signInAs, signInByApi, signInByMail } from '#tests/support/site'
 
 test.use({ viewport: { width: 390, height: 664 } })
 
@@ -88,4 +88,21 @@ test('a guest has “Show my name” remembered with their seat, and turns it of
   await expect(alwaysNamed).not.toBeChecked()
   await page.goto(`/events/${slug}`)
   await expect(page.getByLabel('Show my name')).not.toBeChecked()
+})
+
+test('a moderator who saves a seat is asked about their name too', async ({ page, request }) => {
+  const [id, email, url] = [newId(), freshAddress('moderator'), await siteDatabase()]
+  await rowsOf(url, ...insertion('Person', { id, email, name: 'Mirela Quiet', alwaysNamed: true }))
+  await rowsOf(url, ...insertion('EventModerator', { eventId: event.id, personId: id }))
+  await signInByMail(page.request, email, 'Mirela Quiet')
+  await page.goto(`/events/${event.slug}`)
+
+  await expect(page.getByLabel('Show my name')).toBeChecked()
+  await page.getByLabel('Show my name').uncheck()
+  await page.getByRole('button', { name: 'Save a seat, too' }).click()
+  await expect(page.getByRole('main')).toContainText(guestWords.seatSaved)
+
+  const publicPage = await request.get(`/events/${event.slug}`)
+  await expect(publicPage).toBeOK()
+  expect(await publicPage.text()).not.toContain('Mirela')
 })

@@ -208,7 +208,8 @@ function MemberRsvp({
   draft: Draft | null
 }): ReactNode {
   const { mine } = event
-  if (event.moderates && !isActiveRsvp(mine?.state)) return <ModeratorRsvp event={event} acts={acts} full={full} />
+  if (event.moderates && !isActiveRsvp(mine?.state))
+    return <ModeratorRsvp event={event} acts={acts} full={full} nameChoice={nameChoice} draft={draft} />
   if (mine && isActiveRsvp(mine.state))
     return (
       <form action={acts.cancel} className="grid gap-4">
@@ -289,22 +290,25 @@ function UndoCancelForm({ event, undo, act }: UndoCancelFormProps): ReactNode {
   )
 }
 
-type ModeratorRsvpProps = { event: EventPageView; acts: MemberRsvpActions; full: boolean }
+type ModeratorRsvpProps = {
+  event: EventPageView
+  acts: MemberRsvpActions
+  full: boolean
+  nameChoice: NameChoice | null
+  draft: Draft | null
+}
 
 /** A moderator's optional RSVP button. Hidden if the event is full, since moderators need no seat. */
-function ModeratorRsvp({ event, acts, full }: ModeratorRsvpProps): ReactNode {
+function ModeratorRsvp({ event, acts, full, nameChoice, draft }: ModeratorRsvpProps): ReactNode {
   return (
     <div className="grid gap-4">
       <p>{t('You run the board, so you don’t need a seat.')}</p>
       {full ? null : (
-        <form action={acts.rsvp}>
+        <form action={acts.rsvp} className="grid gap-5">
           <input type="hidden" name="eventId" value={event.id} />
           <input type="hidden" name="slug" value={event.slug} />
-          {event.pools ? (
-            <div className="mb-5">
-              <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={null} />
-            </div>
-          ) : null}
+          {event.pools ? <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={null} /> : null}
+          <ShowNameFields choice={nameChoice} draft={draft} />
           <SubmitButton variant="secondary" wide>
             {t('Save a seat, too')}
           </SubmitButton>
