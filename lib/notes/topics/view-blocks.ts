@@ -17,6 +17,13 @@ export function blockTextOf(block: Element): string {
   return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
 }
 
+/** For quoting as plain text, where struck words would read as if they still held. */
+export function withoutStruckWords(block: Element): Element {
+  const kept = block.children.filter((node) => !isElement(node) || node.tagName !== 'del')
+
+  return { ...block, children: kept.map((node) => (isElement(node) ? withoutStruckWords(node) : node)) }
+}
+
 /** The items of a list, or the lines of a paragraph. Other blocks have none. */
 export function linesOf(block: Element): Element[] {
   if (isList(block)) return block.children.filter(isElement)

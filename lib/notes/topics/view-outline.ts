@@ -4,7 +4,15 @@ import { isHeading } from '#lib/markdown/headings'
 import { factsLine, togetherWithPrefix } from '#lib/notes/text/rules-headings'
 import { topicRangesOf } from './rules.ts'
 import { takeawaysOf } from './view.ts'
-import { blockTextOf, firstParagraphOf, isBoldOrEndsWithColon, isElement, isList, linesOf } from './view-blocks.ts'
+import {
+  blockTextOf,
+  firstParagraphOf,
+  isBoldOrEndsWithColon,
+  isElement,
+  isList,
+  linesOf,
+  withoutStruckWords,
+} from './view-blocks.ts'
 import { groupBlocksByLabel, isShownAsTopic, type NotesPart, takeawaysIn } from './view-group-blocks-by-label.ts'
 
 /** What the line "5 votes, 10 minutes, table 2" below a topic's heading says. The texts are as they were written. */
@@ -75,7 +83,11 @@ function continuesSection(part: NotesPart | undefined): boolean {
 export type TakeawayWithTopic = { text: string; topic: string | null }
 
 /** Up to `most` takeaways: the first of each topic, then the second of each, and so on, then the whole event's. */
-export function takeawaysWithTopicsOf(tree: Root, most: number): TakeawayWithTopic[] {
+export function takeawaysWithTopicsOf(notes: Root, most: number): TakeawayWithTopic[] {
+  // Headings stay whole, since they decide where a topic begins.
+  const children = notes.children.map((node) => (!isHeading(node) && isElement(node) ? withoutStruckWords(node) : node))
+  const tree = { ...notes, children }
+
   const ofTopics = notesOutlineOf(tree)
     .flatMap(({ topic, parts }) =>
       topic ? parts.flatMap(takeawaysIn).map((text, rank) => ({ text, topic: topic.title, rank })) : [],

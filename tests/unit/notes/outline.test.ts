@@ -219,3 +219,13 @@ it('gives each takeaway its topic, with one of each topic first', () => {
     'null: Come again',
   ])
 })
+
+it.each([
+  'Takeaway: Retry ~~forever~~ three times',
+  'Takeaway: ~~Never retry~~\n\nTakeaway: Retry three times',
+  '### Takeaways\n\n- ~~Never retry~~\n- Retry **~~forever~~ three** times',
+])('leaves struck words out of a quoted takeaway: %j', (notes) => {
+  const { tree } = renderMarkdownOrThrow(`## Retries\n\n${notes}`)
+
+  expect(takeawaysWithTopicsOf(tree, 9)).toEqual([{ text: 'Retry three times', topic: 'Retries' }])
+})
