@@ -1,11 +1,12 @@
 import { mkdirSync, readdirSync } from 'node:fs'
-import { basename, dirname } from 'node:path'
+import { dirname } from 'node:path'
 import { defineConfig, devices } from '@playwright/test'
 import { chromiumArgs, findChromium } from '#tests/support/chromium'
 import { siteLog } from '#tests/support/log'
 import { oidcClient } from '#tests/support/oidc-client'
 import { freePort } from '#tests/support/ports'
 import { requirePreparedClone } from '#tests/support/prepared-clone'
+import { tierOf } from '#tests/support/tiers'
 import { workersHere } from '#tests/support/workers'
 
 // An old Node must get this far, so the imports above use nothing that it lacks, such as `globSync`.
@@ -21,19 +22,15 @@ const baseURL = `http://127.0.0.1:${port}`
 /** Pages are open for a second or two: optimizing their scripts would take longer than running them. */
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
-/** The main paths, which `npm test` runs. `npm run test:slow` runs the other files. */
-const main = ['rsvp', 'first-hour', 'loop', 'search', 'sign-in']
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
-const alone = ['mentions', 'short-timeboxes', 'topics-bring-people']
+const alone = /^(?:mentions|short-timeboxes|topics-bring-people)\./
 /** This reads the log of the whole run, in both tiers. Each tier needs a test that signs in by code, to give it one to look for. */
-const last = 'log'
+const last = 'log.spec.ts'
 
 const tier = process.env.QUORUM_E2E_TIER
-const names = readdirSync('tests/e2e')
+const files = readdirSync('tests/e2e')
   .filter((file) => file.endsWith('.spec.ts'))
-  .map((file) => basename(file, '.spec.ts'))
-  .filter((name) => name !== last && (!tier || main.includes(name) === (tier === 'main')))
-const filesOf = (some: string[]) => some.map((name) => `${name}.spec.ts`)
+  .filter((file) => file !== last && (!tier || tierOf(file) === tier))
 
 mkdirSync(dirname(siteLog), { recursive: true })
 
@@ -64,12 +61,12 @@ export default defineConfig({
     { name: 'start', testMatch: [], teardown: 'last' },
     {
       name: 'together',
-      testMatch: filesOf(names.filter((name) => !alone.includes(name))),
+      testMatch: files.filter((file) => !alone.test(file)),
       dependencies: ['start'],
       teardown: 'alone',
     },
-    { name: 'alone', testMatch: filesOf(names.filter((name) => alone.includes(name))), workers: 1 },
-    { name: 'last', testMatch: filesOf([last]), workers: 1 },
+    { name: 'alone', testMatch: files.filter((file) => alone.test(file)), workers: 1 },
+    { name: 'last', testMatch: [last], workers: 1 },
   ],
   // The production build, with an empty data folder of its own.
   webServer: {

@@ -50,30 +50,8 @@ const unit = {
   ...shared,
 }
 
-// Files that take ten seconds or more on two cores. `npm run test:slow` runs them, so that `npm test` stays quick.
-const longUnit = [
-  'cli/{commands,install,node,prepare,run,settings-files}',
-  'components/link-preview-image',
-  'import/fidelity',
-  'markdown/{fuzz,limits}',
-  'support/browser-order',
-].map((name) => `tests/unit/${name}.test.ts`)
-const longIntegration = [
-  'board/carry',
-  'cli/*',
-  'db/{backup,embedded,embedded-accounts,released-*,releases,time-zone}',
-  'events/{api,guest-states,messages,organize,removal,season,series}',
-  'export/{community,round-trip}',
-  'health/checks',
-  'import/{files,writing}',
-  'mail/{inbound,send}',
-  'notes/versions',
-  'privacy/forget',
-  'sample/sample',
-  'search/{forgiving,half-remembered}',
-  'site/{pictures,webhooks}',
-  'translation/emails',
-].map((name) => `tests/integration/${name}.test.ts`)
+/** `npm run test:slow` runs these, so that `npm test` stays quick. */
+const slowFiles = '**/*.slow.test.{ts,tsx}'
 
 export default defineConfig({
   test: {
@@ -84,21 +62,24 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/unit/**/*.test.{ts,tsx}', 'tests/architecture.test.ts'],
-          exclude: longUnit,
+          exclude: [slowFiles],
           ...unit,
         },
       },
-      { plugins: [asBuilt], test: { name: 'long-unit', include: longUnit, ...unit } },
+      { plugins: [asBuilt], test: { name: 'slow-unit', include: [`tests/unit/${slowFiles}`], ...unit } },
       {
         plugins: [asBuilt],
         test: {
           name: 'integration',
           include: ['tests/integration/**/*.test.{ts,tsx}'],
-          exclude: longIntegration,
+          exclude: [slowFiles],
           ...withDatabase,
         },
       },
-      { plugins: [asBuilt], test: { name: 'long-integration', include: longIntegration, ...withDatabase } },
+      {
+        plugins: [asBuilt],
+        test: { name: 'slow-integration', include: [`tests/integration/${slowFiles}`], ...withDatabase },
+      },
       {
         // Imports of other communities' real files, for `npm run test:slow`.
         plugins: [asBuilt],

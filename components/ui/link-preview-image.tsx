@@ -315,7 +315,7 @@ function QuorumLogo({ rim }: { rim: string }): ReactNode {
   )
 }
 
-// The characters that the preview image fonts contain. tests/unit/components/link-preview-image.test.ts checks each of them.
+// The characters that the preview image fonts contain. tests/unit/components/link-preview-image.slow.test.ts checks each of them.
 const supportedCharacters =
   '\\x20-\\x7E\\xA1-\\xAC\\xAE-\\xFF\\u0100-\\u017E\\u01A0\\u01A1\\u01AF\\u01B0\\u0218-\\u021B\\u1E80-\\u1E85\\u1E9E\\u1EA0-\\u1EF9' +
   '\\u2013\\u2014\\u2018-\\u201A\\u201C-\\u201E\\u2022\\u2026\\u2039\\u203A\\u20AC\\u2122'

@@ -16,8 +16,8 @@ await runTier('slow', async ({ tally, project, browser }) => {
     tally.run('over HTTP', project('site')).then(() => tally.run('journey', project('journey'))),
   ])
 
-  await tally.run('long unit tests', project('long-unit'))
-  await tally.run('long integration tests', project('long-integration'))
+  await tally.run('slow unit tests', project('slow-unit'))
+  await tally.run('slow integration tests', project('slow-integration'))
   // A suite that skips all its tests would count as failed.
   if (process.env.SAMPLES_DIR) await tally.run('imports of real files', project('samples'))
   else printStep('imports of real files: skipped, because SAMPLES_DIR is not set')

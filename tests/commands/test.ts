@@ -3,16 +3,17 @@ import { advisories } from '#tests/commands/testing/advisories'
 import { lint, types } from '#tests/commands/testing/suites'
 import { runTier } from '#tests/commands/testing/tier'
 
-// npm test: types, lint, unit and integration tests, and the main paths in a browser.
+// npm test: types, lint, the quick unit and integration tests, and the main paths in a browser.
 
-await runTier('main', async ({ tally, project, browser }) => {
+await runTier('quick', async ({ tally, project, browser }) => {
   await Promise.all([ensurePrismaClient(), tally.run('advisories', advisories)])
   // Types are checked before the build starts, because the build rewrites Next's type files.
   await tally.run('types', types)
-  // Browser tests mostly wait, so they run in parallel with the others. Only their progress is shown.
+  // Browser tests mostly wait, so they run in parallel with lint and unit tests. Only their progress is shown.
   const browsers = tally.run('main paths in a browser', browser)
   await tally.run('lint', lint)
   await tally.run('unit and architecture', project('unit'))
-  await tally.run('integration', project('integration'))
   await browsers
+  // These keep all cores busy, and beside the browsers many would seem too long for this tier.
+  await tally.run('integration', project('integration'))
 })

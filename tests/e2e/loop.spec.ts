@@ -8,6 +8,8 @@ import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
 import { OwnSite } from '#tests/support/own-site'
 import { signInByHand } from '#tests/support/site'
 
+// @essential because it is what every newcomer tries first.
+
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
 
 const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')

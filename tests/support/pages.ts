@@ -169,12 +169,12 @@ export const sitePages: Readonly<Record<string, Seen>> = {
 /** Pages without a check, with the reason. */
 export const unseen: Readonly<Record<string, string>> = {
   '(site)/[...path]/page.tsx': 'rsvp.spec.ts opens it for an unknown URL',
-  '(account)/invitation/[token]/page.tsx': 'invitation.spec.ts checks it with the link of a subscriber',
-  '(account)/j/[token]/page.tsx': 'join.spec.ts checks it with the link of a guest',
-  '(account)/notes-request/[token]/page.tsx': 'phones.spec.ts checks it with the link of a walk-in',
+  '(account)/invitation/[token]/page.tsx': 'invitation.slow.spec.ts checks it with the link of a subscriber',
+  '(account)/j/[token]/page.tsx': 'join.slow.spec.ts checks it with the link of a guest',
+  '(account)/notes-request/[token]/page.tsx': 'phones.slow.spec.ts checks it with the link of a walk-in',
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
   '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
-  'organize/subscribers/page.tsx': 'it only redirects, which people.spec.ts checks',
+  'organize/subscribers/page.tsx': 'it only redirects, which people.slow.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }
 

@@ -90,7 +90,8 @@ export function commandsToRepeat(orders: readonly string[][], tests: readonly Re
   ])
 }
 
-const fileOf = ({ name }: Result) => name.split(': ')[0]
+/** The path of a test's file. */
+export const fileOf = ({ name }: Result): string => name.split(': ')[0] ?? ''
 
 /** Whether a test failed. */
 export function hasFailed({ error }: Result): boolean {

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { runTool } from '#lib/cli/command/run'
@@ -19,9 +19,9 @@ export type Count = {
 /** A project in vitest.config.ts. */
 export type Project =
   | 'unit'
-  | 'long-unit'
+  | 'slow-unit'
   | 'integration'
-  | 'long-integration'
+  | 'slow-integration'
   | 'samples'
   | 'site'
   | 'own-sites'
@@ -34,16 +34,31 @@ type SuiteOptions = { env?: Record<string, string> }
 
 const results = (name: string) => join('tests', '.results', `${name}.json`)
 
-/** Checks all types, including Next's route types. Ignores earlier build info, which can contain outdated errors. */
-export async function types(): Promise<Count> {
+/** Checks all types anew, because the results of earlier runs can contain outdated errors. */
+export function types(): Promise<Count> {
+  rmSync(join(root, 'tsconfig.tsbuildinfo'), { force: true })
+  return changedTypes()
+}
+
+/** Checks the types that have changed since the last run, including Next's route types. */
+export async function changedTypes(): Promise<Count> {
   const made = await runTool('next', ['typegen'])
   if (made.code !== 0) return countAsOneTest(made)
-  return countAsOneTest(await runTool('tsc', ['--noEmit', '--incremental', 'false', '--checkers', '2']))
+  return countAsOneTest(await runTool('tsc', ['--checkers', '2']))
 }
 
 /** Runs Biome's linter and formatter check. */
-export async function lint(): Promise<Count> {
-  return countAsOneTest(await runTool('biome', ['check', '.']))
+export function lint(): Promise<Count> {
+  return lintFiles(['.'])
+}
+
+/** The same for these files, except for deleted ones and those that Biome doesn't know, such as pictures. */
+export async function lintFiles(files: string[]): Promise<Count> {
+  const existing = files.filter((file) => existsSync(join(root, file)))
+  // Without a path, Biome would check all files.
+  if (existing.length === 0) return { passed: 0, failed: 0, skipped: 0 }
+
+  return countAsOneTest(await runTool('biome', ['check', '--no-errors-on-unmatched', '--', ...existing]))
 }
 
 /** Runs a Vitest project, or these test files of any project. `later` prints the output only at the end. */

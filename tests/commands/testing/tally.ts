@@ -2,6 +2,7 @@ import { printStep } from '#lib/cli/command/steps'
 import { environmentNames } from '#lib/env'
 import { commandsToRepeat, failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
 import { type Count, lastLine } from '#tests/commands/testing/suites'
+import { filesTooLong } from '#tests/commands/testing/too-long'
 
 type NamedCount = Count & { name: string }
 
@@ -44,6 +45,7 @@ export function newTally(): Tally {
 export function printSummary(tally: Tally): boolean {
   const sum = tally.sum()
 
+  printFilesTooLong(tally.results())
   for (const suite of tally.suites()) printOrdersIfFailed(suite)
   if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)
@@ -51,6 +53,16 @@ export function printSummary(tally: Tally): boolean {
   console.log(`\n${lastLine(sum)}`)
 
   return sum.failed === 0 && sum.passed > 0
+}
+
+/** Only a hint, because a busy machine makes every file long. */
+function printFilesTooLong(tests: Result[]): void {
+  const lines = filesTooLong(tests)
+  if (lines.length === 0) return
+
+  console.log(
+    `\nToo long for npm test. If they stay so on an idle machine, add .slow to their names:\n${lines.join('\n')}`,
+  )
 }
 
 /** A failure may come from an earlier file of the same worker. */

@@ -25,6 +25,8 @@ import { whilePagesWait } from '#tests/support/full-pool'
 import { replay, withoutWords } from '#tests/support/replay'
 import { nextScheduledCommand } from '#tests/support/timers'
 
+// @essential because no one may get past the vote limit.
+
 const found = async (boardId: string): Promise<StoredBoard> => {
   const there = await readBoard(db(), boardId)
   if (!there) throw new Error('There is no board.')

@@ -18,6 +18,8 @@ import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/supp
 import { deliver, mailbox, outbox, queued } from '#tests/support/mails'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 
+// @essential because no seat may be sold twice.
+
 const confirm = (link: string) => actByRsvpLink(visitor, link, { action: 'confirm', name: 'Ana' }, 'a test')
 
 /** Requests and confirms an RSVP. Returns the link. */

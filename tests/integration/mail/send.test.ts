@@ -22,6 +22,8 @@ import { actByRsvpLink } from '#tests/support/rsvp-link'
 import { type SmtpServer, startSmtp } from '#tests/support/smtp'
 import { allowLog } from '#tests/support/strict-log'
 
+// @essential because no email may get lost.
+
 allowLog('a mail was not accepted')
 
 const local = env()

@@ -20,6 +20,8 @@ import { fromNow, hour } from '#tests/support/factories'
 import { deliver } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
 
+// @essential because it tests who may see the notes.
+
 const said = 'The outage was our fault'
 const formats = ['md', 'csv', 'json'] as const
 

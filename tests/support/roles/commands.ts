@@ -35,7 +35,7 @@ const line = { kind: 'note', text: 'Said.' }
 /** Every board command. Those that depend on ownership appear twice, for `mine` and `theirs`. */
 export const commandRows: Readonly<Record<string, Row>> = {
   propose: { cells: participants, send: () => ({ title: 'Tea' }) },
-  // Needs topics from earlier events: tested in `carry.test`.
+  // Needs topics from earlier events: tested in `carry.slow.test`.
   'carry-in': {
     cells: `not-joined ${'no-such-earlier-topic '.repeat(6)}`,
     send: ({ mine, theirs }) => ({ fromBoardId: mine, fromTopicId: theirs }),
@@ -81,7 +81,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   reopen: { cells: moderators, on: 'closed' },
   'change-name': { cells: `not-joined 200 ${'guests-only '.repeat(5)}`, send: () => ({ name: 'Johnny' }) },
   'set-tables': { cells: moderators, send: () => ({ count: 2 }) },
-  // Who may run a table of a split room: tested in `tables.test`.
+  // Who may run a table of a split room: tested in `tables.slow.test`.
   sit: { cells: `not-joined ${'no-such-table '.repeat(6)}`, send: () => ({ table: 1 }) },
   'name-table': { cells: refusing('no-such-table'), send: () => ({ table: 1, name: 'Online' }) },
   'start-topic': { cells: moderators, on: 'discussing', send: ({ mine }) => ({ topicId: mine }) },

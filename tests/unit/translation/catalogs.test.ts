@@ -7,6 +7,8 @@ import { pluralFormsOf, translationProblemOf } from '#lib/translation/check-tran
 import { isUntranslated, keyOf, updatedCatalogsOf } from '#tests/support/extract-texts'
 import { parseSource, sourcePaths, textProblemsIn } from '#tests/support/source-texts'
 
+// @essential because most changes touch a text.
+
 const files = sourcePaths().map((path) => parseSource(path))
 
 describe('the source', () => {

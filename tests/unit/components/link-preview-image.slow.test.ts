@@ -6,6 +6,8 @@ import { isInSiteFonts, type LinkPreviewContent, LinkPreviewImage } from '#compo
 import { canDrawText, drawText } from '#lib/images/draw-text'
 import { renderPreviewPng } from '#lib/images/link-preview'
 
+// @not-in-check because it takes about ten seconds or more.
+
 const facts: LinkPreviewContent = {
   kicker: 'Distributed Systems Coffee Chat',
   title: 'Distributed Systems Coffee Chat',

@@ -6,6 +6,8 @@ import { expect, it, onTestFinished } from 'vitest'
 import { runChildProgram } from '#lib/cli/command/run'
 import { serveLocally } from '#tests/support/serve-locally'
 
+// @not-in-check because it takes about ten seconds or more.
+
 const bootstrap = new URL('../../../lib/cli/bootstrap', import.meta.url).href
 
 it('asks for a package at its usual address first, and for its versions only if it is elsewhere', async () => {

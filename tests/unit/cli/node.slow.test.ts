@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 
+// @not-in-check because it takes about ten seconds or more.
+
 type Machine = { version: string; latin1?: boolean; offline?: boolean }
 
 /** Runs Node as if it had this version, and with `latin1` the fault of decoding Windows-1252 as Latin-1. */

@@ -6,6 +6,8 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { freePort } from '#tests/support/ports'
 
+// @not-in-check because it takes about ten seconds or more.
+
 /** Runs a command with invalid arguments, without the bootstrap, and returns its output. */
 function call(
   command: string,

@@ -2,6 +2,8 @@ import type { Nodes } from 'hast'
 import { expect, it } from 'vitest'
 import { renderMarkdown } from '#lib/markdown/render'
 
+// @not-in-check because it takes about ten seconds or more.
+
 const most = 40_000
 const mostNodes = 20_000
 const fill = (token: string, length = most) => token.repeat(Math.floor(length / token.length))

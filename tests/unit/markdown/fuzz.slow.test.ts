@@ -7,6 +7,8 @@ import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdown } from '#lib/markdown/render'
 
+// @not-in-check because it takes about ten seconds or more.
+
 const site = 'https://site.example.org'
 const piece = fc.constantFrom(
   ...'[]()<>*_~`|\\&#!:;.@=-"ah1 \t\r\n\0\ud800\u2028',

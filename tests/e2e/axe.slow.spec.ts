@@ -8,7 +8,7 @@ import { knowSite } from '#tests/support/known'
 import { axeFindings } from '#tests/support/looks'
 import { publishEvent, signInAs } from '#tests/support/site'
 
-// Accessibility of pages after interactions. pages.spec.ts checks every page as it first opens.
+// Accessibility of pages after interactions. pages.slow.spec.ts checks every page as it first opens.
 
 test.describe.configure({ mode: 'parallel' })
 

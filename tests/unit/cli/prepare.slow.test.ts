@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { fakePrograms } from '#tests/support/fake-programs'
 
+// @not-in-check because it takes about ten seconds or more.
+
 type Clone = { fails?: boolean; hasPackages?: boolean }
 
 /** Runs the `prepare` script in a clone whose bootstrap only prints its command. `npm` has the variables that npm sets. */

@@ -4,6 +4,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runTool } from '#lib/cli/command/run'
 import { playwrightArgs } from '#tests/commands/testing/suites'
 
+// @not-in-check because it takes about ten seconds or more.
+
 // Runs Playwright itself, with our projects, on files that have the names of ours and need no browser.
 
 /** Inside the clone, where the files find our packages. */
@@ -23,7 +25,7 @@ const failingTest = (name: string) => `import { appendFileSync } from 'node:fs';
     throw new Error('on purpose')
   })`
 
-const inOrder = ['rsvp', 'mentions', 'short-timeboxes', 'log']
+const inOrder = ['rsvp', 'mentions.slow', 'short-timeboxes.slow', 'log']
 const oneByOne = (names: string[]) => names.flatMap((name) => [`${name} begins`, `${name} ends`])
 
 beforeAll(() => {
@@ -47,6 +49,6 @@ it('runs the files that must be alone after the others, and then the log’s, wh
   expect(await stepsOfRun([])).toEqual(oneByOne(inOrder))
 })
 
-it.each(['rsvp', 'mentions'])('runs only %s if that file is named', async (name) => {
+it.each(['rsvp', 'mentions.slow'])('runs only %s if that file is named', async (name) => {
   expect(await stepsOfRun([`${name}.spec.ts`])).toEqual(oneByOne([name]))
 })
