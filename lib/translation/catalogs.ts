@@ -11,7 +11,7 @@ import { messageKeyOf, messagesOf } from './t.ts'
 
 /** The file of a catalog; without a name, the template with all English texts. */
 export const catalogFileOf = (name?: string): string =>
-  join(process.cwd(), 'lib', 'translation', 'catalogs', name ? `${name}.po` : 'messages.pot')
+  join(process.cwd(), 'lib/translation/catalogs', name ? `${name}.po` : 'messages.pot')
 
 /** What browsers load: the JSON of each area, and a version that changes with it. */
 type BrowserCatalogs = { version: string; json: Record<Area, string> }

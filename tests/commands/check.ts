@@ -1,28 +1,46 @@
 import { parseArgs } from 'node:util'
+import { root } from '#lib/cli/command/data-folder'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
+import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
+import { type CheckPlan, planCheck } from '#tests/commands/testing/check-plan'
 import { runFiles } from '#tests/commands/testing/files'
-import { lint, types, vitest } from '#tests/commands/testing/suites'
+import { changedTypes, lint, lintFiles, types, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
+import { uncommittedFiles } from '#tests/commands/testing/uncommitted'
+import { readSources } from '#tests/support/architecture-files'
 
-// npm run check: types, lint and unit tests, before every commit. `npm run check -- FILE...` runs only these test files.
+// npm run check: types, lint and unit tests, before every commit. With uncommitted changes, it checks only what they affect,
+// unless it gets `--all`. `npm run check -- FILE...` runs only these test files.
 
 await runCommand(async (lifecycle) => {
-  const files = parseArgs({ allowPositionals: true }).positionals
+  const { values, positionals: files } = parseArgs({ allowPositionals: true, options: { all: { type: 'boolean' } } })
+  if (values.all && files.length > 0) throw new Refusal('Give either --all or test files, but not both.')
   clearSiteSettings()
 
   const tally = newTally()
   if (files.length > 0) await runFiles(lifecycle, tally, { files })
-  else await runChecks(lifecycle, tally)
+  else await runChecks(lifecycle, tally, planCheck(values.all ? [] : uncommittedFiles(root), readSources()))
   process.exitCode = printSummary(tally) ? 0 : 1
 })
 
-async function runChecks(lifecycle: Lifecycle, tally: Tally): Promise<void> {
+async function runChecks(lifecycle: Lifecycle, tally: Tally, plan: CheckPlan): Promise<void> {
+  const { changed, unitFiles, intro, leftOut } = plan
+  printStep(intro)
   await lifecycle.open(ensurePrismaClient)
-  const [typed] = await lifecycle.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))
+
+  const [typed] = await lifecycle.open(() =>
+    Promise.all([
+      tally.run('types', changed ? changedTypes : types),
+      tally.run('lint', changed ? () => lintFiles(changed) : lint),
+    ]),
+  )
 
   // Unit tests run only if the types are right, because their failures would bury the type errors.
-  if (typed.failed === 0) await lifecycle.open(() => tally.run('unit and architecture', () => vitest('unit')))
+  const unit = () => vitest(undefined, { files: unitFiles })
+  if (typed.failed === 0) await lifecycle.open(() => tally.run('unit and architecture', unit))
   else printStep('unit and architecture: not run, fix the types first')
+
+  if (leftOut.length > 0) console.log(`\nLeft out:\n${leftOut.map((line) => `  ${line}`).join('\n')}`)
 }

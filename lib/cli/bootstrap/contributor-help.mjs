@@ -13,11 +13,15 @@ const inOrder = ['--in-order', 'run the files in one worker, in the given order'
 /** @type {Record<string, Help>} */
 export const contributorHelp = {
   dev: { does: 'Run the site with hot reload.', takes: '', options: [envFile] },
-  test: { does: 'Run the main tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
-  'test-slow': { does: 'Run the long tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
+  test: { does: 'Run the quick tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
+  'test-slow': { does: 'Run the slow tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
   'test-server': { does: 'Run the tests of setup on Debian, as root.', takes: '', options: [] },
-  check: { does: 'Run types, lint and unit tests, or only these test files.', takes: '[FILE...]', options: [] },
+  check: {
+    does: 'Run types, lint and unit tests for the uncommitted changes, or only these test files.',
+    takes: '[FILE...]',
+    options: [['--all', 'check all files, as in a clone without changes']],
+  },
   build: { does: 'Make the production build.', takes: '', options: [envFile] },
   lint: { does: 'Check lint and formatting.', takes: '', options: [] },
   typecheck: { does: 'Check the types.', takes: '', options: [] },
