@@ -32,6 +32,11 @@ it.each(['resolved', 'hasInstallScript'])('has no "%s": delete these lines from 
   expect(Object.keys(packages).filter((path) => field in packages[path])).toEqual([])
 })
 
+it('has a checksum for every package, also those for other systems', () => {
+  const downloaded = Object.keys(packages).filter((path) => path !== '' && !packages[path].inBundle)
+  expect(downloaded.filter((path) => !packages[path].integrity)).toEqual([])
+})
+
 it('names the Node of the site in .nvmrc', () => {
   expect(readFileSync('.nvmrc', 'utf8')).toBe(`${nodeMajor}\n`)
 })
