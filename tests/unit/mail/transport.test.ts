@@ -61,3 +61,6 @@ it('prefers the parameters of the URL', () =>
     name: 'other.example.org',
     tls: { rejectUnauthorized: true },
   }))
+
+it('takes the host for TLS from the URL', () =>
+  expect(optionsOf('smtps://localhost?tls.host=mail.example.org').tls).toMatchObject({ host: 'mail.example.org' }))
