@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, globSync, readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { expect, it } from 'vitest'
+import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { describe, expect, it } from 'vitest'
 import { largestBody } from '#lib/http/handler/body-limit'
+import { fakePrograms } from '#tests/support/fake-programs'
 import { hasProgram, needs } from '#tests/support/needs'
 
 const folder = resolve('lib/cli/deploy')
@@ -14,15 +15,39 @@ it('Caddy accepts the example configuration', needs('Caddy', hasProgram('caddy',
   expect(checked.status, checked.stderr).toBe(0)
 })
 
-it(
-  'systemd accepts the example units without warnings',
-  needs('systemd-analyze', hasProgram('systemd-analyze')),
-  () => {
-    const checked = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
-    // It only warns about unknown settings and ignores them.
-    expect([checked.stderr, checked.status]).toEqual(['', 0])
-  },
-)
+/** What systemd says about these units. It only warns about unknown settings, and ignores them. */
+function verify(files: string[], env = process.env): { warnings: string; status: number | null } {
+  // Without this option, it also reports on the machine's own units.
+  const args = ['verify', '--recursive-errors=no', ...files]
+  const { stderr, status } = spawnSync('systemd-analyze', args, { encoding: 'utf8', env })
+
+  return { warnings: stderr, status }
+}
+
+describe('systemd', needs('systemd-analyze', hasProgram('systemd-analyze')), () => {
+  const faultyUnit = '[Service]\nExecStart=/bin/true\nUnknownSetting=yes\n'
+
+  it('accepts the example units without warnings', () => {
+    expect(verify(units)).toEqual({ warnings: '', status: 0 })
+  })
+
+  it('accepts them on a machine where another unit has a warning', () => {
+    const others = fakePrograms({})
+    writeFileSync(join(others, 'other.service'), faultyUnit)
+    mkdirSync(join(others, 'network-online.target.wants'))
+    symlinkSync('../other.service', join(others, 'network-online.target.wants', 'other.service'))
+
+    // The colon keeps the system's own folders.
+    expect(verify(units, { ...process.env, SYSTEMD_UNIT_PATH: `${others}:` })).toEqual({ warnings: '', status: 0 })
+  })
+
+  it('warns about a unit that it is asked to check', () => {
+    const file = join(fakePrograms({}), 'faulty.service')
+    writeFileSync(file, faultyUnit)
+
+    expect(verify([file]).warnings).toContain('UnknownSetting')
+  })
+})
 
 it.each([
   ['Caddyfile', /max_size (\d+)MB/, 1_000_000],
