@@ -11,7 +11,7 @@ concurrency:
   cancel-in-progress: true
 jobs:
   container:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 20
     defaults:
       run:

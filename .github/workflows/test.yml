@@ -11,7 +11,7 @@ concurrency:
   cancel-in-progress: true
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 45
     steps:
       # Actions by commit: a tag can be moved.
@@ -32,7 +32,7 @@ jobs:
           include-hidden-files: true
           retention-days: 7
   slow:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 75
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
@@ -56,8 +56,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: macos-latest, node: 20 }
-          - { os: ubuntu-latest, node: 26 }
+          - { os: macos-26, node: 20 }
+          - { os: ubuntu-26.04, node: 26 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -78,7 +78,7 @@ jobs:
           retention-days: 7
   # In Debian as root, where the command installs WebKit and Firefox itself.
   browsers:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     container:
       image: node:24-bookworm
       # The browsers need more shared memory than a container's default.
@@ -101,7 +101,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-latest, windows-latest]
+        os: [macos-26, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 25
     steps:

@@ -32,7 +32,7 @@ it('gives each tier a job that waits for no other', () => {
 it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
   const { strategy, steps } = read('test').jobs.laptops
 
-  expect(strategy.matrix.include).toMatchObject([{ os: 'macos-latest' }, { node: 26 }])
+  expect(strategy.matrix.include).toMatchObject([{ os: 'macos-26' }, { node: 26 }])
   expect(steps).toContainEqual({ run: 'npm test' })
   expect(read('audit').on).toHaveProperty('pull_request')
 })
@@ -41,6 +41,19 @@ it('pins actions to a commit, with the version in a comment', () => {
   const used = lines.filter((line) => /\buses:/.test(line))
   expect(used.length).toBeGreaterThan(0)
   expect(used.filter((line) => !/uses: [\w-]+\/[\w-]+@[0-9a-f]{40} # v\d+(?:\.\d+)*$/.test(line))).toEqual([])
+})
+
+// GitHub moves a label such as `ubuntu-latest` to a new system, which can fail a job without any change of ours.
+it('names runner images by version', () => {
+  type Job = { 'runs-on': string; strategy?: { matrix: { os?: string[]; include?: { os: string }[] } } }
+  const jobs = workflows.flatMap((text) => Object.values<Job>(parse(text).jobs))
+  const images = jobs.flatMap((job) => {
+    const matrix = job.strategy?.matrix
+    return matrix?.os ?? matrix?.include?.map(({ os }) => os) ?? [job['runs-on']]
+  })
+
+  expect(images.length).toBeGreaterThan(0)
+  expect(images.filter((image) => !/^(?:ubuntu|macos|windows)-\d[\d.]*$/.test(image))).toEqual([])
 })
 
 it('has read-only access, stores no credentials, and never uses pull_request_target', () => {
