@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/command/refusal'
-import { runChildProgram } from '#lib/cli/command/run'
-import { printStep, runCommand } from '#lib/cli/command/steps'
+import { runCommand } from '#lib/cli/command/steps'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
-import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { installWithApt } from '#tests/commands/testing/debian'
 import { vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testing/tally'
 
@@ -14,11 +13,8 @@ await runCommand(async (lifecycle) => {
     throw new Refusal('These tests need root on Debian.')
   clearSiteSettings()
   if (!['/usr/sbin/debootstrap', '/usr/bin/systemd-nspawn'].every(existsSync)) {
-    printStep('installing debootstrap and systemd-container')
-    for (const [program, args] of aptInstallCommands('debootstrap', 'systemd-container')) {
-      const { code, output } = await runChildProgram(program, args, { env: { DEBIAN_FRONTEND: 'noninteractive' } })
-      if (code !== 0) throw new Refusal(output)
-    }
+    const apt = await installWithApt(['debootstrap', 'systemd-container'])
+    if (apt && apt.code !== 0) throw new Refusal(apt.output)
   }
   await lifecycle.open(ensurePrismaClient)
   await lifecycle.open(ensureBuild)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
-import { installIfRootOnDebian } from '#tests/commands/testing/debian'
+import { installWithApt } from '#tests/commands/testing/debian'
 import { hasProgram, needs } from '#tests/support/needs'
 import { OwnSite } from '#tests/support/own-site'
 
@@ -13,7 +13,7 @@ const [, firstSection = ''] = readFileSync('docs/api.md', 'utf8').split(/^## /m)
 const steps = Array.from(firstSection.matchAll(/```sh\n(.*?)```/gs), ([, lines]) => lines).join('')
 
 const missing = ['curl', 'jq', 'zsh'].filter((program) => !hasProgram(program))
-if (missing.length > 0) installIfRootOnDebian(...missing)
+if (missing.length > 0) await installWithApt(missing)
 
 const hasTools = hasProgram('curl') && hasProgram('jq')
 const libfaketime = await findLibfaketime()

@@ -12,7 +12,7 @@ import { freePort } from '#tests/support/ports'
 type Answer = { status: number; headers: IncomingMessage['headers']; text: string }
 type Sent = { method?: string; headers?: Record<string, string>; body?: string; from?: string }
 
-const program = findNginx()
+const program = await findNginx()
 const inboundSecret = 'a-secret-of-the-provider'
 let nginx: Nginx
 let site: OwnSite

@@ -21,7 +21,8 @@ import { aroundTwoServers, siteKey, type TwoServers } from '#tests/support/two-s
 
 // One site lives through these tests in order: it gets a second server, loses one, and is upgraded.
 
-const [nginx, pgBouncer] = [findNginx(), findPgBouncer()]
+const nginx = await findNginx()
+const pgBouncer = await findPgBouncer()
 const stack = new AsyncDisposableStack()
 const patience = { timeout: 60_000, interval: 50 }
 const event = meetingRow({})

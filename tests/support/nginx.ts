@@ -3,15 +3,15 @@ import { once } from 'node:events'
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { installIfRootOnDebian } from '#tests/commands/testing/debian'
+import { installWithApt } from '#tests/commands/testing/debian'
 import { makeCertificate } from '#tests/support/certificate'
 
 /** A running nginx with the example configuration of lib/cli/deploy. */
 export type Nginx = { certificate: string; stop(): Promise<void> }
 
-/** Finds nginx; on Debian, root installs it if needed, without starting its service. Null if unavailable. */
-export function findNginx(): string | null {
-  if (!found()) installIfRootOnDebian('nginx', 'openssl')
+/** Finds nginx, and installs it if needed and possible. Null if unavailable. */
+export async function findNginx(): Promise<string | null> {
+  if (!found()) await installWithApt(['nginx', 'openssl'])
   return found()
 }
 

@@ -7,14 +7,14 @@ import { vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
 import { choosePort } from '#lib/db/embedded/port'
 import { findAccountForPostgres } from '#lib/db/embedded/postgres-os-user'
-import { installIfRootOnDebian } from '#tests/commands/testing/debian'
+import { installWithApt } from '#tests/commands/testing/debian'
 
 /** A running PgBouncer. `url` leads to the same database through it. */
 export type PgBouncer = { url: string; stop(): Promise<void>; restart(): Promise<void> }
 
-/** Finds PgBouncer; on Debian, root installs it if needed, without starting its service. Null if unavailable. */
-export function findPgBouncer(): string | null {
-  if (!found()) installIfRootOnDebian('pgbouncer')
+/** Finds PgBouncer, and installs it if needed and possible. Null if unavailable. */
+export async function findPgBouncer(): Promise<string | null> {
+  if (!found()) await installWithApt(['pgbouncer'])
   return found()
 }
 

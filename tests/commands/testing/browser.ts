@@ -1,15 +1,14 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/command/refusal'
-import { runChildProgram, runTool } from '#lib/cli/command/run'
+import { runTool } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
-import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { installWithApt, mayInstall } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
 
 const TIMEOUT_MS = 4 * 60_000
 
 /**
- * The path of a Chromium for the browser tests. Installs it if possible: with Playwright or, as root, from Debian's
- * packages.
+ * The path of a Chromium for the browser tests. Installs it if possible: with Playwright, or from Debian's packages.
  * @throws Refusal with what to do
  */
 export async function ensureChromium(): Promise<string> {
@@ -17,7 +16,7 @@ export async function ensureChromium(): Promise<string> {
   const found = findChromium()
   if (found) return found
   if (process.env.CHROMIUM_PATH) throw new Refusal(`CHROMIUM_PATH is ${process.env.CHROMIUM_PATH}, which does not run.`)
-  for (const install of [installWithPlaywright, installWithApt]) {
+  for (const install of [installWithPlaywright, installFromDebian]) {
     await install()
     const installed = findChromium()
     if (installed) {
@@ -43,13 +42,9 @@ async function installWithPlaywright(): Promise<void> {
 }
 
 /** Installs Chromium with apt, preferably the headless shell, which Debian 12 has and Ubuntu lacks. */
-async function installWithApt(): Promise<void> {
-  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
-  const env = { DEBIAN_FRONTEND: 'noninteractive' }
+async function installFromDebian(): Promise<void> {
   for (const name of ['chromium-headless-shell', 'chromium']) {
-    printStep(`trying apt-get install ${name}`)
-    for (const [program, args] of aptInstallCommands(name))
-      await runChildProgram(program, args, { env, timeoutMs: TIMEOUT_MS })
+    await installWithApt([name])
     if (findChromium()) return
   }
 }
@@ -59,17 +54,5 @@ async function installWithApt(): Promise<void> {
  * them.
  */
 async function ensureFallbackFonts(): Promise<void> {
-  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
-  if (existsSync('/usr/share/fonts/truetype/liberation')) return
-  printStep('trying apt-get install fonts-liberation')
-  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
-  for (const [program, args] of aptInstallCommands('fonts-liberation')) await runChildProgram(program, args, options)
-}
-
-/**
- * Whether this account may install packages: as root, or with sudo without a password, since no one may be there to
- * type it.
- */
-export async function mayInstall(): Promise<boolean> {
-  return process.getuid?.() === 0 || (await runChildProgram('sudo', ['-n', 'true'])).code === 0
+  if (!existsSync('/usr/share/fonts/truetype/liberation')) await installWithApt(['fonts-liberation'])
 }

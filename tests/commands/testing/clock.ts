@@ -1,26 +1,15 @@
-import { existsSync, globSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { Refusal } from '#lib/cli/command/refusal'
-import { runChildProgram } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
-import { mayInstall } from '#tests/commands/testing/browser'
-import { aptInstallCommands } from '#tests/commands/testing/debian'
+import { installWithApt } from '#tests/commands/testing/debian'
 import { ensureProgram } from '../../../lib/programs/install.mjs'
-
-const TIMEOUT_MS = 4 * 60_000
 
 /**
  * The path of libfaketime, which changes the date for programs. Installed from Debian's packages if possible; null if
  * unavailable.
  */
 export async function findLibfaketime(): Promise<string | null> {
-  if (!found() && existsSync('/etc/debian_version') && (await mayInstall())) {
-    printStep('trying apt-get install faketime')
-    const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
-    for (const [program, args] of aptInstallCommands('faketime'))
-      await (process.getuid?.() === 0
-        ? runChildProgram(program, args, options)
-        : runChildProgram('sudo', ['-n', program, ...args], options))
-  }
+  if (!found()) await installWithApt(['faketime'])
   return found()
 }
 

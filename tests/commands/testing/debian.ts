@@ -1,22 +1,33 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { type RunResult, runChildProgram } from '#lib/cli/command/run'
+import { printStep } from '#lib/cli/command/steps'
+
+const TIMEOUT_MS = 10 * 60_000
+
+/** sudo drops our environment, so `env` sets these. Without systemd, runlevel 1 keeps services from starting. */
+const unattended = ['env', 'DEBIAN_FRONTEND=noninteractive', 'RUNLEVEL=1']
 
 /** apt refuses to run twice at once, so one command waits for another. */
-const oneAtATime = ['/tmp/quorum-apt.lock', 'apt-get']
+const oneAtATime = ['flock', '/tmp/quorum-apt.lock']
 
-/** The commands that install Debian packages, each as a program with its arguments. For root. */
-export function aptInstallCommands(...packages: string[]): [string, string[]][] {
-  return [
-    ['flock', [...oneAtATime, 'update']],
-    ['flock', [...oneAtATime, 'install', '-y', '--no-install-recommends', ...packages]],
-  ]
+const isRoot = () => process.getuid?.() === 0
+
+/**
+ * Whether this account may install packages: as root, or with sudo without a password, since no one may be there to
+ * type it.
+ */
+export async function mayInstall(run = runChildProgram): Promise<boolean> {
+  return isRoot() || (await run('sudo', ['-n', 'true'])).code === 0
 }
 
-/** Installs packages without starting their services. Does nothing unless this is root on Debian. */
-export function installIfRootOnDebian(...packages: string[]): void {
-  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
+/** Installs packages on Debian or Ubuntu, and returns how apt ended. Null on other systems, and without the right to. */
+export async function installWithApt(packages: string[], run = runChildProgram): Promise<RunResult | null> {
+  if (!existsSync('/etc/debian_version') || !(await mayInstall(run))) return null
 
-  // In runlevel 1, packages do not start their services.
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-  for (const [file, args] of aptInstallCommands(...packages)) spawnSync(file, args, { env, timeout: 240_000 })
+  const [program = '', ...start] = [...(isRoot() ? [] : ['sudo', '-n']), ...unattended, ...oneAtATime, 'apt-get']
+  const aptGet = (...args: string[]) => run(program, [...start, ...args], { timeoutMs: TIMEOUT_MS })
+
+  printStep(`trying apt-get install ${packages.join(' ')}`)
+  await aptGet('update')
+  return aptGet('install', '-y', '--no-install-recommends', ...packages)
 }

@@ -22,7 +22,7 @@ allowOutageLog()
 
 // The site behind PgBouncer in transaction mode.
 
-const program = findPgBouncer()
+const program = await findPgBouncer()
 
 describe('behind a pooler', needs('PgBouncer', program), () => {
   const given = env()

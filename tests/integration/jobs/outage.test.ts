@@ -23,7 +23,7 @@ allowOutageLog()
 
 // Mail delivery while PostgreSQL or a pooler restarts. Uses a separate server.
 
-const program = findPgBouncer()
+const program = await findPgBouncer()
 const given = env()
 const mailTransport = singleton('mail-transport')
 let folder: string
