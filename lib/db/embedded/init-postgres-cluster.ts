@@ -54,7 +54,8 @@ export async function ensureCluster(launchConfig: LaunchConfig, password: string
  */
 function localeOptions(): string[] {
   if (process.platform === 'darwin') return ['--locale=C', '--lc-ctype=en_US.UTF-8']
-  if (process.platform === 'win32') return ['--locale=C', '--lc-ctype=en-US']
+  // PostgreSQL 18 for Windows refuses a database whose LC_COLLATE and LC_CTYPE differ.
+  if (process.platform === 'win32') return ['--locale=en-US']
   return ['--locale=C.UTF-8']
 }
 

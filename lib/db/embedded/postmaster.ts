@@ -1,5 +1,6 @@
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, openSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -81,7 +82,7 @@ function isAnotherFile(path: string, ours: string): boolean {
   return one !== undefined && (one.dev !== other?.dev || one.ino !== other.ino)
 }
 
-/** Starts PostgreSQL and waits until it accepts connections. It runs detached, so that Ctrl-C doesn't reach it. */
+/** Starts PostgreSQL and waits until it accepts connections. Ctrl-C doesn't reach it. */
 export async function startPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,
@@ -171,42 +172,79 @@ async function tryStartPostmaster(
   maxConnections: number,
 ): Promise<Attempt> {
   const logFile = join(dataDir, 'postgres.log')
-  const size = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0
-  const log = openSync(logFile, size > LOG_LIMIT ? 'w' : 'a', 0o600)
-  const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'jit=off']
-  settings.push(`max_connections=${maxConnections}`)
-  settings.push('timezone=UTC', 'log_timezone=UTC')
-  // Keeps error details and failed statements out of PostgreSQL's log, because they contain user input.
-  settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')
-  if (!durable) settings.push('fsync=off', 'synchronous_commit=off', 'full_page_writes=off')
-  const args = ['-p', String(port), ...settings.flatMap((setting) => ['-c', setting])]
+  const logStart = emptyLogIfLong(logFile)
+  const args = postmasterArgs(port, durable, maxConnections)
   const cluster = clusterFolderOf(launchConfig)
-  const command = launchConfig.byPgCtl
-    ? [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
-    : [launchConfig.binaries.postgres, ...args, '-c', postgresArgNamingDataFolder(cluster)]
-  const child = spawnPostgresProgram(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
-    output: [log, log],
-    detached: true,
-  })
-  closeSync(log)
+
+  const spawnPostmaster = launchConfig.byPgCtl ? spawnByPgCtl : spawnDetached
+  const child = spawnPostmaster(launchConfig, args, logFile)
   child.unref()
   let ended: string | undefined
   child.once('error', (error) => {
     ended = error.message
   })
-  child.once('exit', (code) => {
+  child.once('exit', (code, signal) => {
     // pg_ctl exits once the server is up.
-    if (!launchConfig.byPgCtl || code !== 0) ended ??= ''
+    if (!launchConfig.byPgCtl || code !== 0) ended ??= `it ended with ${signal ?? `code ${code}`}`
   })
+
   const serverPid = () => (launchConfig.byPgCtl ? Number(readLines(join(cluster, 'postmaster.pid'))[0]) : child.pid)
   const end = Date.now() + READY_MS
   while (ended === undefined && Date.now() < end) {
     if (await acceptsConnections(port, password)) return { pid: serverPid(), log: '', logFile }
     await wait(POLL_MS)
   }
+
   const stuck = ended === undefined && serverPid()
   if (stuck) await stopPostmaster(stuck, launchConfig)
-  return { log: ended || readFileSync(logFile, 'utf8').slice(size > LOG_LIMIT ? 0 : size), logFile }
+
+  const logged = existsSync(logFile) ? readFileSync(logFile).subarray(logStart).toString() : ''
+  return { log: logged || (ended ?? ''), logFile }
+}
+
+/** Returns the log's size in bytes afterward. */
+function emptyLogIfLong(logFile: string): number {
+  const size = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0
+  if (size <= LOG_LIMIT) return size
+
+  truncateSync(logFile)
+  return 0
+}
+
+function postmasterArgs(port: number, durable: boolean, maxConnections: number): string[] {
+  const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'jit=off']
+  settings.push(`max_connections=${maxConnections}`)
+  settings.push('timezone=UTC', 'log_timezone=UTC')
+  // Keeps error details and failed statements out of PostgreSQL's log, because they contain user input.
+  settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')
+  if (!durable) settings.push('fsync=off', 'synchronous_commit=off', 'full_page_writes=off')
+
+  return ['-p', String(port), ...settings.flatMap((setting) => ['-c', setting])]
+}
+
+function spawnDetached(launchConfig: LaunchConfig, args: string[], logFile: string): ChildProcess {
+  const cluster = clusterFolderOf(launchConfig)
+  const command = [launchConfig.binaries.postgres, ...args, '-c', postgresArgNamingDataFolder(cluster)]
+
+  const log = openSync(logFile, 'a', 0o600)
+  const child = spawnPostgresProgram(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
+    output: [log, log],
+    detached: true,
+  })
+  closeSync(log)
+
+  return child
+}
+
+/**
+ * On Windows, pg_ctl gets a hidden console of its own only if it is not detached and inherits no file. Detached, it
+ * would open a window. The server creates the log, since it might be unable to write to one that an administrator made.
+ */
+function spawnByPgCtl(launchConfig: LaunchConfig, args: string[], logFile: string): ChildProcess {
+  const cluster = clusterFolderOf(launchConfig)
+  const command = [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
+
+  return spawnPostgresProgram(launchConfig, (reach) => [...command, '-l', reach(logFile), '-D', reach(cluster)])
 }
 
 function readLines(file: string): string[] {

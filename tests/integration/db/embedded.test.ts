@@ -9,7 +9,7 @@ import { delimiter, join } from 'node:path'
 import { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/init-postgres-cluster'
-import { chooseLaunchConfig } from '#lib/db/embedded/postgres-launch-config'
+import { chooseLaunchConfig, setFolderOwner } from '#lib/db/embedded/postgres-launch-config'
 import { acceptsConnections, findPostmaster, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isProcessAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
@@ -220,6 +220,8 @@ it('requires a password, readable only by this account', async () => {
 it('starts and stops through pg_ctl, as on Windows', async () => {
   await (await start()).stop()
   const way = { ...(await chooseLaunchConfig(folder)), byPgCtl: true }
+  // The server opens its log itself, and under root it has another account.
+  setFolderOwner(way, join(folder, 'postgres.log'))
   const password = await ensureDatabasePassword(folder)
   const { pid, port } = await startPostmaster(way, folder, password, false)
   onTestFinished(() => stopPostmaster(pid))
