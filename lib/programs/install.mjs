@@ -164,7 +164,18 @@ async function runMicromambaCreate(name, options) {
   if (code === 0) return stdout
 
   const lastLines = (stderr.trim() || stdout.trim()).split('\n').slice(-5).join('\n')
-  return throwInstallError(title, withCertificateAdvice(lastLines))
+  return throwInstallError(title, withCertificateAdvice(lastLines) || describeSilentFailure(code))
+}
+
+/**
+ * Windows ends a program without a message if a library is missing, and a new Windows lacks one that micromamba needs.
+ * @type {(code: number) => string}
+ */
+function describeSilentFailure(code) {
+  const failure = `micromamba ended with code ${code}.`
+  if (process.platform !== 'win32') return failure
+
+  return `${failure} It needs Microsoft's Visual C++ runtime: install https://aka.ms/vs/17/release/vc_redist.x64.exe, and try again.`
 }
 
 /** @type {(title: string, reason: string) => never} */

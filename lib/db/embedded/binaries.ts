@@ -34,12 +34,19 @@ export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Pro
   }
   const found = listInstalledPostgres(folders).find((one) => (major ? one.major === major : one.major >= OLDEST_MAJOR))
   if (found) return found.binaries
-  const advice = major
+  throw new EmbeddedError(failure + installAdviceFor(major))
+}
+
+function installAdviceFor(major: number | undefined): string {
+  const byPackage = major
+    ? `apt install postgresql-${major}, brew install postgresql@${major}`
+    : `apt install postgresql, brew install postgresql@${postgresMajor}, apk add postgresql postgresql-contrib`
+  const how = process.platform === 'win32' ? 'https://www.postgresql.org/download/windows/' : byPackage
+
+  return major
     ? `This site's database was created by PostgreSQL ${major}, and no other version can open it. Install it ` +
-      `(apt install postgresql-${major}, brew install postgresql@${major}), or add its bin folder to PATH.`
-    : `To start without this download, install PostgreSQL ${OLDEST_MAJOR} or newer (apt install postgresql, brew ` +
-      `install postgresql@${postgresMajor}, apk add postgresql postgresql-contrib), or set DATABASE_URL.`
-  throw new EmbeddedError(failure + advice)
+        `(${how}), or add its bin folder to PATH.`
+    : `To start without this download, install PostgreSQL ${OLDEST_MAJOR} or newer (${how}), or set DATABASE_URL.`
 }
 
 export function postgresBinariesInFolder(folder: string): Binaries {

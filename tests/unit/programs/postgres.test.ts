@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { findBinaries } from '#lib/db/embedded/binaries'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
+import { pretendSystem } from '#tests/support/pretend-system'
 
 // Which PostgreSQL is used on a machine that cannot download ours.
 
@@ -49,4 +50,14 @@ it("passes npm's proxy to micromamba", async () => {
 it('says that our programs do not run on musl', needs('Linux', process.platform === 'linux'), async () => {
   vi.spyOn(process.report, 'getReport').mockReturnValueOnce({ header: {} })
   await expect(chosen(undefined, [])).rejects.toThrow(/has musl.*\n\n.*apk add postgresql/)
+})
+
+it('names the Visual C++ runtime on Windows if micromamba ends without a message, and no Unix package', async () => {
+  pretendSystem({ platform: 'win32' })
+  vi.stubEnv('PATH', fakePrograms({ micromamba: '[ "$1" = --version ] || exit 53' }))
+
+  const failure = await chosen(undefined, []).catch((error: Error) => error.message)
+
+  expect(failure).toMatch(/code 53.*Visual C\+\+ runtime.*vc_redist\.x64\.exe/s)
+  expect(failure).not.toMatch(/\b(?:apt|brew|apk) /)
 })
