@@ -1,4 +1,5 @@
 // Installs the packages in the lockfile.
+import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,16 +10,20 @@ import { exitWithError, printProgress } from '../../programs/output.mjs'
 import { runNpmCiWithResolvedUrls } from './addresses.mjs'
 import { npm } from './npm.mjs'
 
+/** @typedef {{ os: string, cpu: string, libc: string }} System What npm chooses native packages by. */
+
 // Skips the packages' install scripts. We need none of them, and some reject an old Node or download files.
 const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
 
 /**
- * Runs `npm ci` if node_modules is missing or outdated. Falls back to `npm install` if `npm ci` rejects the lockfile.
- * Exits if both fail.
+ * Runs `npm ci` if node_modules is missing, outdated or for another system. Falls back to `npm install` if `npm ci`
+ * rejects the lockfile. Exits if both fail.
  * @type {(root: string, node: string) => Promise<void>}
  */
 export function ensureDependencies(root, node) {
-  return installIfNeeded(root, async () => {
+  const system = systemOf(node)
+
+  return installIfNeeded(root, system, async () => {
     printProgress('installing dependencies with npm ci (half a minute or so)')
     const putBack = preserveLegacyPostgres(root)
     let run = await runNpmCiWithResolvedUrls(node, root, flags)
@@ -28,7 +33,7 @@ export function ensureDependencies(root, node) {
     }
     putBack()
     exitIfFailed(run)
-    writeFileSync(installStampFile(root), hashPackageFiles(root))
+    writeFileSync(installStampFile(root), installStampOf(root, system))
   })
 }
 
@@ -38,18 +43,25 @@ export function ensureDependencies(root, node) {
  * @type {(root: string, node: string) => Promise<void>}
  */
 export function addMissingDependencies(root, node) {
-  return installIfNeeded(root, async () => {
+  return installIfNeeded(root, systemOf(node), async () => {
     printProgress('installing missing dependencies')
     exitIfFailed(await npm(node, root, ['install', '--no-save', ...flags]))
   })
 }
 
-/** @type {(root: string, install: () => Promise<void>) => Promise<void>} */
-async function installIfNeeded(root, install) {
-  if (areDependenciesInstalled(root)) return
+/** @type {(node: string) => System} */
+function systemOf(node) {
+  const asked = node === process.execPath ? null : spawnSync(node, ['--print', 'process.arch'], { encoding: 'utf8' })
+
+  return { os: process.platform, cpu: asked?.stdout?.trim() || process.arch, libc: hasGlibc() ? 'glibc' : 'musl' }
+}
+
+/** @type {(root: string, system: System, install: () => Promise<void>) => Promise<void>} */
+async function installIfNeeded(root, system, install) {
+  if (areDependenciesInstalled(root, system)) return
   mkdirSync(join(root, '.data'), { recursive: true })
   await withInstallLock(join(root, '.data', 'install.lock'), async () => {
-    if (!areDependenciesInstalled(root)) await install()
+    if (!areDependenciesInstalled(root, system)) await install()
   })
 }
 
@@ -85,46 +97,47 @@ function installStampFile(root) {
   return join(root, 'node_modules', '.quorum-lock')
 }
 
-/** @type {(root: string) => string} */
-function hashPackageFiles(root) {
-  const hash = createHash('sha256')
+/** @type {(root: string, system: System) => string} */
+function installStampOf(root, system) {
+  const hash = createHash('sha256').update(JSON.stringify(system))
   for (const name of ['package-lock.json', 'package.json']) hash.update(readFileSync(join(root, name)))
   return hash.digest('hex')
 }
 
-/** @type {(root: string) => boolean} */
-function areDependenciesInstalled(root) {
+/** @type {(root: string, system: System) => boolean} */
+function areDependenciesInstalled(root, system) {
   if (!existsSync(join(root, 'node_modules'))) return false
-  if (existsSync(installStampFile(root)) && readFileSync(installStampFile(root), 'utf8') === hashPackageFiles(root))
-    return true
-  if (!hasAllPackages(root)) return false
-  writeFileSync(installStampFile(root), hashPackageFiles(root))
+
+  const stamp = installStampOf(root, system)
+  if (existsSync(installStampFile(root)) && readFileSync(installStampFile(root), 'utf8') === stamp) return true
+  if (!hasAllPackages(root, system)) return false
+
+  writeFileSync(installStampFile(root), stamp)
   return true
 }
 
 /**
  * Whether npm's record of node_modules lists every package that this system needs. This avoids a reinstall after a
  * manual `npm install`, or after a change to package.json that affects no package.
- * @type {(root: string) => boolean}
+ * @type {(root: string, system: System) => boolean}
  */
-function hasAllPackages(root) {
+function hasAllPackages(root, system) {
   const record = join(root, 'node_modules', '.package-lock.json')
   if (!existsSync(record)) return false
   const installed = JSON.parse(readFileSync(record, 'utf8')).packages
   const wanted = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages
   return Object.entries(wanted).every(
-    ([path, entry]) => path === '' || !isNeededOnThisPlatform(entry) || installed[path]?.version === entry.version,
+    ([path, entry]) => path === '' || !isNeededOn(system, entry) || installed[path]?.version === entry.version,
   )
 }
 
 /**
- * Whether this machine needs a lockfile entry: it is required, or optional and built for this OS, CPU and libc.
- * @type {(entry: { optional?: boolean, os?: string[], cpu?: string[], libc?: string[] }) => boolean}
+ * Whether a system needs a lockfile entry: it is required, or optional and built for that OS, CPU and libc.
+ * @type {(system: System, entry: { optional?: boolean, os?: string[], cpu?: string[], libc?: string[] }) => boolean}
  */
-function isNeededOnThisPlatform({ optional, os, cpu, libc }) {
+function isNeededOn(system, { optional, os, cpu, libc }) {
   if (!optional) return true
-  const own = hasGlibc() ? 'glibc' : 'musl'
   /** @type {(list: string[] | undefined, value: string) => boolean} */
   const fits = (list, value) => !list || list.includes(value)
-  return Boolean(os) && fits(os, process.platform) && fits(cpu, process.arch) && fits(libc, own)
+  return Boolean(os) && fits(os, system.os) && fits(cpu, system.cpu) && fits(libc, system.libc)
 }

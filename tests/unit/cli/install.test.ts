@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { runChildProgram } from '#lib/cli/command/run'
+import { fakePrograms } from '#tests/support/fake-programs'
+import { optionsToPretend } from '#tests/support/pretend-system'
 import { serveLocally } from '#tests/support/serve-locally'
 
 const bootstrap = new URL('../../../lib/cli/bootstrap', import.meta.url).href
@@ -50,4 +52,64 @@ it('asks for a package at its usual address first, and for its versions only if 
   const usual = Number(/^(\d+)\.\d+\.\d+$/m.exec(output)?.[1]) >= 12 ? [] : ['/@example/abacus/-/abacus-1.2.0.tgz']
   expect(asked).toEqual([...usual, '/@example/abacus', '/files/abacus.tgz'])
   expect(readdirSync(root).sort()).toEqual(['.data', 'node_modules', 'package-lock.json', 'package.json'])
+})
+
+type System = Parameters<typeof optionsToPretend>[0]
+
+/** A clone whose lockfile has a package for each of three systems. Its npm installs the one for the Node that runs it. */
+function cloneWithNativePackages(): string {
+  const root = fakePrograms({})
+  const packages = Object.fromEntries(
+    ['darwin-x64', 'darwin-arm64', 'win32-x64'].map((system) => {
+      const [os, cpu] = system.split('-')
+      return [`node_modules/${system}`, { version: '1.0.0', optional: true, os: [os], cpu: [cpu] }]
+    }),
+  )
+  writeFileSync(join(root, 'package.json'), '{}')
+  writeFileSync(join(root, 'package-lock.json'), JSON.stringify({ packages }))
+  writeFileSync(
+    join(root, 'npm-cli.js'),
+    `if (process.argv[2] === 'config') process.exit()
+    const fs = require('fs')
+    const system = process.platform + '-' + process.arch
+    fs.mkdirSync('node_modules', { recursive: true })
+    const packages = { ['node_modules/' + system]: { version: '1.0.0' } }
+    fs.writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages }))
+    fs.appendFileSync('installed-for', system + ' ')`,
+  )
+  return root
+}
+
+/** Runs the installation on a system, and returns the systems for which npm has installed so far. */
+async function installOn(system: System, root: string, node = process.execPath): Promise<string[]> {
+  const script = `import { ensureDependencies } from '${bootstrap}/install.mjs'
+    await ensureDependencies('${root}', '${node}')`
+  const env = { npm_execpath: join(root, 'npm-cli.js'), NODE_OPTIONS: optionsToPretend(system).join(' ') }
+  await runChildProgram(process.execPath, ['--input-type=module', '-e', script], { env })
+
+  return readFileSync(join(root, 'installed-for'), 'utf8').trim().split(' ')
+}
+
+it('installs again for another system or processor, and only then', async () => {
+  const root = cloneWithNativePackages()
+
+  await installOn({ platform: 'win32' }, root)
+  await installOn({ platform: 'darwin' }, root)
+  await installOn({ platform: 'darwin' }, root)
+
+  expect(await installOn({ platform: 'darwin', arch: 'arm64' }, root)).toEqual([
+    'win32-x64',
+    'darwin-x64',
+    'darwin-arm64',
+  ])
+})
+
+it('keeps the packages of our own Node, if only the machine’s Node is for another processor', async () => {
+  const root = cloneWithNativePackages()
+  const asIntel = optionsToPretend({ platform: 'darwin' }).join(' ')
+  const ours = join(fakePrograms({ node: `NODE_OPTIONS="${asIntel}" exec '${process.execPath}' "$@"` }), 'node')
+
+  await installOn({ platform: 'darwin' }, root, ours)
+
+  expect(await installOn({ platform: 'darwin', arch: 'arm64' }, root, ours)).toEqual(['darwin-x64'])
 })
