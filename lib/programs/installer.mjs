@@ -34,6 +34,9 @@ export function hasGlibc() {
   return Boolean(report?.header.glibcVersionRuntime)
 }
 
+/** Such a machine gets the programs for x64, which Windows 11 emulates. */
+export const isWindowsOnArm = () => process.platform === 'win32' && process.arch === 'arm64'
+
 /**
  * The addresses and checksum of micromamba for this system. Throws if conda-forge's programs do not run here.
  * @type {() => Release}
@@ -41,7 +44,8 @@ export function hasGlibc() {
 export function micromambaRelease() {
   if (process.platform === 'linux' && !hasGlibc())
     throw new Error('Its programs need glibc, and this system has musl, as Alpine does.')
-  const [name, sha256] = files[`${process.platform}-${process.arch}`] ?? []
+  const system = isWindowsOnArm() ? 'win32-x64' : `${process.platform}-${process.arch}`
+  const [name, sha256] = files[system] ?? []
   if (!name || !sha256) throw new Error(`There are no programs for this system (${process.platform} ${process.arch}).`)
 
   const condaPackage = {

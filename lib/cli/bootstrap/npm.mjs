@@ -2,13 +2,16 @@
 import { spawn } from 'node:child_process'
 import { delimiter, dirname } from 'node:path'
 import process from 'node:process'
+import { findProgram } from '../../programs/install.mjs'
+import { isWindowsOnArm } from '../../programs/installer.mjs'
 
-/**
- * Whether the running Node is new enough for npm to install everything. npm silently skips optional packages whose
- * `engines` exclude the Node version, and the native parts of Tailwind, Rolldown and others need 20.19, or 22.12 and
- * newer.
- */
+/** Whether npm, run with this Node, installs all packages that the site's Node needs. */
 export function canInstallWithThisNode() {
+  // npm chooses native packages by its Node's processor, and our own Node may be for another one.
+  if (isWindowsOnArm() || findProgram('nodejs')) return false
+
+  // npm silently skips optional packages whose `engines` exclude the Node version, and the native parts of Tailwind,
+  // Rolldown and others need 20.19, or 22.12 and newer.
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
 }

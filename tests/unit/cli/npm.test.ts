@@ -1,8 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { npm } from '../../../lib/cli/bootstrap/npm.mjs'
+import { fakePrograms } from '#tests/support/fake-programs'
+import { pretendSystem } from '#tests/support/pretend-system'
+import { canInstallWithThisNode, npm } from '../../../lib/cli/bootstrap/npm.mjs'
 
 it.each(['npm-cli.js', 'npx-cli.js'])('runs npm if it was started by %s', async (script) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-npm-'))
@@ -13,4 +15,20 @@ it.each(['npm-cli.js', 'npx-cli.js'])('runs npm if it was started by %s', async 
   onTestFinished(() => void vi.unstubAllEnvs())
 
   expect(await npm(process.execPath, folder, ['install'])).toEqual({ code: 0, output: 'npm install\n' })
+})
+
+it('installs with our own Node wherever that may be for another processor', () => {
+  const programs = fakePrograms({})
+  vi.stubEnv('QUORUM_PROGRAMS', programs)
+  onTestFinished(() => void vi.unstubAllEnvs())
+
+  pretendSystem({ platform: 'win32', arch: 'arm64' })
+  expect(canInstallWithThisNode()).toBe(false)
+
+  pretendSystem({ platform: 'darwin', arch: 'arm64' })
+  expect(canInstallWithThisNode()).toBe(true)
+
+  mkdirSync(join(programs, 'nodejs-24.16'))
+  writeFileSync(join(programs, 'nodejs-24.16', 'installed'), '')
+  expect(canInstallWithThisNode()).toBe(false)
 })

@@ -13,6 +13,7 @@ import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from
 import { makeCertificate } from '#tests/support/certificate'
 import { fakePrograms } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
+import { pretendSystem } from '#tests/support/pretend-system'
 import { ensureMicromamba, micromambaRelease } from '../../../lib/programs/installer.mjs'
 
 const program = Buffer.from('#!/bin/sh\necho 2.9.0\n')
@@ -102,6 +103,12 @@ it('pins the version and its checksum', () => {
     url: expect.stringMatching(/\/download\/\d[\d.-]+\/micromamba-/),
     sha256: expect.stringMatching(/^[0-9a-f]{64}$/),
   })
+})
+
+it('takes the programs for x64 on Windows for Arm', () => {
+  pretendSystem({ platform: 'win32', arch: 'arm64' })
+
+  expect(micromambaRelease().url).toMatch(/micromamba-win-64$/)
 })
 
 it('takes micromamba from its package, without asking GitHub', needs('bzip2', pathOf('bzip2')), async () => {
