@@ -5,7 +5,7 @@ import process from 'node:process'
 /**
  * @typedef {object} CommandOptions
  * @property {string} [args] - what follows the command's name
- * @property {string} [settings] - such as `PORT=3001`
+ * @property {string} [settings] - one setting, such as `PORT=3001`
  * @property {string} [account] - who must run it; by default, the account that runs this process
  */
 
@@ -18,9 +18,22 @@ import process from 'node:process'
  */
 export function commandLineOf({ home, call = 'npm run' }, command, { args, settings, account } = {}) {
   const words = call === 'npm run' ? npmScriptWords(command, args) : [call, command, args]
+  if (process.platform === 'win32') return powerShellLineOf(home, settings, words)
+
   const line = [sudoWordsFor(account), settings, ...words].filter(Boolean).join(' ')
 
   return call === 'quorum' ? line : `cd ${quoted(home)} && ${line}`
+}
+
+/**
+ * The PowerShell that comes with Windows has no `&&`, and sets a variable in a statement of its own.
+ * @type {(home: string, setting: string | undefined, words: (string | undefined)[]) => string}
+ */
+function powerShellLineOf(home, setting, words) {
+  // PowerShell would run a value that is neither a number nor quoted.
+  const assignment = setting && `$env:${setting.replace(/^(\w+)=(?!'|\d+$)(.*)/, "$1='$2'")}`
+
+  return [`cd ${quoted(home)}`, assignment, words.filter(Boolean).join(' ')].filter(Boolean).join('; ')
 }
 
 /** @type {(command: string, args: string | undefined) => string[]} */
@@ -42,13 +55,13 @@ function sudoWordsFor(account = accountNameOf(process.getuid?.())) {
 }
 
 /**
- * A text as one word of the shell.
+ * A text as one word of the shell, which on Windows is PowerShell.
  * @type {(text: string) => string}
  */
 export function quoted(text) {
   if (/^[\w@=:./-]+$/.test(text)) return text
 
-  return process.platform === 'win32' ? `"${text}"` : `'${text.replaceAll("'", "'\\''")}'`
+  return `'${text.replaceAll("'", process.platform === 'win32' ? "''" : "'\\''")}'`
 }
 
 /** @type {(uid: number | undefined) => string} */

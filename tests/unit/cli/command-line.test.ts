@@ -3,6 +3,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { pretendSystem } from '#tests/support/pretend-system'
 import { accountNameOf, commandLineOf } from '../../../lib/cli/bootstrap/command-line.mjs'
 
 const installed = { home: '/srv/quorum', call: 'npx quorum' }
@@ -20,6 +21,17 @@ it.each([
   vi.stubEnv('SUDO_USER', '')
 
   expect(commandLineOf(place, command, options)).toBe(line)
+})
+
+it.each([
+  ['C:\\quorum', 'PORT=3001', "cd 'C:\\quorum'; $env:PORT=3001; npm start"],
+  ["C:\\Ana's $ite", 'QUORUM_DATA=D:/data', "cd 'C:\\Ana''s $ite'; $env:QUORUM_DATA='D:/data'; npm start"],
+  ['C:\\quorum', "QUORUM_DATA='D:\\data'", "cd 'C:\\quorum'; $env:QUORUM_DATA='D:\\data'; npm start"],
+])('writes for PowerShell on Windows: %s with %s', (home, settings, line) => {
+  vi.stubEnv('SUDO_USER', '')
+  pretendSystem({ platform: 'win32' })
+
+  expect(commandLineOf({ home }, 'start', { settings })).toBe(line)
 })
 
 it('repeats the sudo that started this process', () => {
