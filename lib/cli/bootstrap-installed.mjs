@@ -10,6 +10,7 @@ import { helpFor, operatorCommands } from './bootstrap/help.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
 import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
 import { supervise } from './bootstrap/supervisor.mjs'
+import { adviseWslOnFailure, requireAsciiPath } from './bootstrap/windows.mjs'
 
 const home = process.cwd()
 process.env.QUORUM_STARTED_AT = String(Date.now())
@@ -17,6 +18,7 @@ process.env.QUORUM_PROGRAMS ||= join(home, '.data', 'programs')
 
 try {
   const [command = 'help', ...given] = process.argv.slice(2)
+  adviseWslOnFailure(command)
   const help = helpFor(command, given, { call: 'npx quorum', commands: operatorCommands })
   if (help) console.log(help)
   else await run(command, resolveSettings(command, given, process.env, { home, call: 'npx quorum' }))
@@ -27,6 +29,8 @@ try {
 
 /** @type {(command: string, settled: ReturnType<typeof resolveSettings>) => Promise<void>} */
 async function run(command, { args, env }) {
+  requireAsciiPath(command, env, home)
+
   // Lists the node_modules folders in and above our package: npm may put platform-specific packages in either.
   const moduleFolders =
     createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []

@@ -13,6 +13,7 @@ import { ensureNode, linkNode } from './bootstrap/node.mjs'
 import { canInstallWithThisNode } from './bootstrap/npm.mjs'
 import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
 import { supervise } from './bootstrap/supervisor.mjs'
+import { adviseWslOnFailure, requireAsciiPath } from './bootstrap/windows.mjs'
 
 /**
  * The duration of each test command on two cores, including the installation.
@@ -25,7 +26,10 @@ process.env.QUORUM_STARTED_AT = String(Date.now())
 process.env.QUORUM_PROGRAMS ||= join(root, '.data', 'programs')
 
 const [command = 'help', ...given] = process.argv.slice(2)
+adviseWslOnFailure(command)
 const { args, env } = resolveSettingsOrExit()
+requireAsciiPath(command, env, root)
+
 const runsAllTests = command in TEST_MINUTES && operandsOf(command, args).length === 0
 if (runsAllTests) printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 
