@@ -13,14 +13,16 @@ import { getAllGuests } from '#lib/events/guests/queries'
 import { getInvitees } from '#lib/events/invitations/queries'
 import { countAnnouncementRecipients } from '#lib/events/invitations/store'
 import { getEvent } from '#lib/events/pages/queries'
+import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
-import { publishNotes } from '#lib/notes/editing/commands'
+import { getActionsForBoard } from '#lib/notes/action-items/action-items'
+import { publishNotes, startNotes } from '#lib/notes/editing/commands'
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
-import { notesRequestMails } from '#lib/notes/emails/email-requests'
+import { notesRequestMails, sendRequestedNotes } from '#lib/notes/emails/email-requests'
 import { getNotes } from '#lib/notes/queries'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
@@ -33,10 +35,10 @@ import { run, stranger } from '#tests/support/board'
 import { exported } from '#tests/support/community'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { tablesThatHold } from '#tests/support/dump'
-import { aMember, anEvent, valued } from '#tests/support/factories'
+import { aMember, anEvent, fromNow, hour, linkOf, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { claimOf } from '#tests/support/life'
-import { mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/support/mails'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
 
@@ -74,7 +76,7 @@ async function expectRowsOf(release: string, url: string): Promise<void> {
     expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
 }
 
-const publicReleases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0']
+const publicReleases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0']
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
@@ -471,4 +473,68 @@ describe.each([
       { recipient: 'rita@example.org' },
     ])
   })
+})
+
+describe.each([
+  ['backup', () => open('0.8.0')],
+  ['export', () => importExport('0.8.0')],
+])('the %s of 0.8.0', (_, load) => {
+  it('keeps its blocked addresses, a guest who only listened, and the topics and actions of its notes', async () => {
+    const { organizer } = await load()
+    await expectRecordsOf('0.8.0', 26, organizer)
+
+    expect(
+      await db().person.findMany({ where: { removedAt: { not: null } }, orderBy: { email: 'asc' } }),
+    ).toMatchObject([
+      { email: 'max@example.org', name: '' },
+      { email: 'sue@example.org', name: 'Sue' },
+    ])
+
+    const { id, slug, endsAt } = await eventCalled('Kettle talk')
+    expect((await getEvent(visitor, slug))?.came).toBe(2)
+    expect(valued(await getBoard(stranger, id)).lines).toMatchObject([{ kind: 'takeaway', text: 'Vinegar is enough' }])
+
+    const topics = await db().notesTopic.findMany({ where: { eventId: id }, orderBy: { position: 'asc' } })
+    expect(topics.map(({ title }) => title)).toEqual(['Descaling', 'Whistles'])
+    const actions = await getActionsForBoard(visitor, { startsAt: endsAt.toISOString() })
+    expect(actions.filter(({ event }) => event.id === id)).toMatchObject([
+      { text: 'Action: Buy vinegar' },
+      { text: 'Borrow a kettle' },
+    ])
+  })
+
+  it('gives the next seat in the room to the guest who joined online instead', async () => {
+    await load()
+    const event = await eventCalled('Full room')
+    const rsvpOf = (name: string) => db().rsvp.findFirstOrThrow({ where: { eventId: event.id, person: { name } } })
+    expect(await rsvpOf('Bo')).toMatchObject({ status: 'going', mode: 'online', wantedMode: 'in-person' })
+
+    valued(await cancelRsvpByLink(linkOf(event, (await rsvpOf('Ana')).id, 'ana@example.org')))
+
+    expect(await rsvpOf('Bo')).toMatchObject({ status: 'going', mode: 'in-person', wantedMode: null })
+    expect(await rsvpOf('Cy')).toMatchObject({ status: 'waitlisted' })
+  })
+})
+
+it('sends the email that 0.8.0 queued for a guest who joined online instead', async () => {
+  await open('0.8.0')
+
+  await deliver()
+
+  expect((await mailbox('bo@example.org'))[0]?.text).toContain('still on the in-person waitlist')
+})
+
+it('sends the notes to a member who asked 0.8.0 for them', async () => {
+  const { organizer } = await open('0.8.0')
+  const { id } = await eventCalled('Full room')
+  await db().event.update({ where: { id }, data: { startsAt: fromNow(-2 * hour), endsAt: fromNow(-hour) } })
+
+  valued(await startNotes(organizer, id))
+  const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
+  valued(await publishNotes(organizer, id, { markdown: '## Seats', revision }))
+  await sendRequestedNotes(id)
+
+  expect(await db().outgoingMail.findMany({ where: { kind: 'notes-sent' } })).toMatchObject([
+    { recipient: 'dora@example.org' },
+  ])
 })
