@@ -3,6 +3,7 @@ import { disconnect } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
+import { singleton } from '#lib/singleton'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
 
@@ -16,11 +17,23 @@ export async function emptyDatabase(template = 'template1'): Promise<string> {
 
 /** Lets the site's code use another database until the test ends. */
 export async function switchDatabase(url: string): Promise<void> {
+  onTestFinished(await enterDatabase(url))
+}
+
+/** Lets the site's code use another database. Returns the function that switches back. */
+export async function enterDatabase(url: string): Promise<() => Promise<void>> {
   const given = env()
-  await Promise.all([disconnect(), closeRateLimiters()])
+  await forgetDatabase()
   setEnv({ ...given, databaseUrl: url, directUrl: url })
-  onTestFinished(async () => {
-    await Promise.all([disconnect(), closeRateLimiters()])
+
+  return async () => {
+    await forgetDatabase()
     setEnv(given)
-  })
+  }
+}
+
+async function forgetDatabase(): Promise<void> {
+  await Promise.all([disconnect(), closeRateLimiters()])
+  // Copies of a database have boards with the same ids, and a queue remembers its board's state.
+  singleton('board-queues').value = undefined
 }

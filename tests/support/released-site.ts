@@ -6,13 +6,22 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { env, setEnv } from '#lib/env'
 import { withRequestContext } from '#lib/http/request-context'
 import { installClock, setClock } from '#tests/season/clock'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { aCopyOf } from '#tests/support/database-template'
+import { switchDatabase } from '#tests/support/other-database'
 
-/** Restores a release's backup, with the key that signed its links. Returns a function that puts the clock back. */
+export const backupFileOf = (release: string): string => `tests/fixtures/releases/${release}.backup.gz`
+
+/** Creates a database for this test with a release's backup, restored and migrated. Returns its URL. */
+export async function aRestoredBackup(release: string): Promise<string> {
+  const fill = (url: string) => restoreBackup(url, backupFileOf(release))
+  const { url } = await aCopyOf({ key: `backup of ${release}`, start: 'without-tables', fill })
+  return url
+}
+
+/** Opens a release's backup, with the key that signed its links. Returns a function that puts the clock back. */
 export async function openReleasedSite(release: string) {
   const { madeAt, site } = JSON.parse(readFileSync(`tests/fixtures/releases/${release}.links.json`, 'utf8'))
-  const url = await emptyDatabase()
-  await restoreBackup(url, `tests/fixtures/releases/${release}.backup.gz`)
+  const url = await aRestoredBackup(release)
   const uninstallClock = await installClock(url)
   await switchDatabase(url)
   setEnv({ ...env(), ...site })

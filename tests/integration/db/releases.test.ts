@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { getBoard } from '#lib/board/queries'
 import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
-import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { cancelEvent } from '#lib/events/edit/commands'
@@ -39,27 +38,26 @@ import { aMember, anEvent, fromNow, hour, linkOf, valued } from '#tests/support/
 import { invitations } from '#tests/support/invitations'
 import { claimOf } from '#tests/support/life'
 import { deliver, mailbox } from '#tests/support/mails'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { switchDatabase } from '#tests/support/other-database'
+import { aRestoredBackup, backupFileOf } from '#tests/support/released-site'
 import { rowsOf } from '#tests/support/rows'
 
 // tests/fixtures/releases/README.md says what the backups and exports hold.
 
-const fileOf = (release: string) => `tests/fixtures/releases/${release}.backup.gz`
 const eventCalled = (title: string) => db().event.findFirstOrThrow({ where: { title } })
 
 /** Later than any day that the tests run on, and before the upcoming events. */
 const beforeEvents = new Date('2098-01-01')
 
 async function open(release: string) {
-  const url = await emptyDatabase()
-  await restoreBackup(url, fileOf(release))
+  const url = await aRestoredBackup(release)
   await switchDatabase(url)
   return { url, organizer: await aMember('Otto', 'organizer') }
 }
 
 /** The number of rows of each table in a backup. */
 function rowCounts(release: string): [table: string, rows: number][] {
-  const text = gunzipSync(readFileSync(fileOf(release))).toString()
+  const text = gunzipSync(readFileSync(backupFileOf(release))).toString()
   const tables = text.slice(text.indexOf('\n') + 1).split('\n\\.\n')
   return tables.slice(0, -1).map((part) => {
     const [head = '', ...rows] = part.split('\n')
