@@ -26,14 +26,16 @@ const read = readEnv(process.env, { secret: 'a-site-key-for-tests-that-is-long',
 if (!read.ok) throw new Error(read.problems.join('\n'))
 setEnv(read.env)
 
-beforeEach(resetDatabase)
+beforeEach(() => resetDatabase())
 afterAll(closeBoards)
 afterAll(closeRateLimiters)
 keepBetweenFiles('connections', unrefIdleConnections)
 
-/** Empties the worker's database, and forgets what the site remembers of it. */
-export async function resetDatabase(): Promise<void> {
-  await (await resetter()).query(emptyTables)
+/** Empties the worker's database or another one, and forgets what the site remembers of it. */
+export async function resetDatabase(url = databaseUrl): Promise<void> {
+  if (url === databaseUrl) await (await resetter()).query(emptyTables)
+  else await query(url, emptyTables)
+
   setSiteLanguage(defaultLanguage)
   singleton('last-write-check').value = undefined
 }

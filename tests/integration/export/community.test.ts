@@ -5,8 +5,9 @@ import ical from 'ical.js'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aCommunity, asText, exported } from '#tests/support/community'
+import { asText, exported } from '#tests/support/community'
 import { anEvent } from '#tests/support/factories'
+import { openCommunity } from '#tests/support/filled-sites'
 import { meetingRow } from '#tests/support/meeting'
 
 const having = (files: Record<string, string>, pattern: RegExp) =>
@@ -15,7 +16,7 @@ const having = (files: Record<string, string>, pattern: RegExp) =>
   )
 
 it('keeps all that visitors may not see out of public/', async () => {
-  const { pictures, draft } = await aCommunity()
+  const { pictures, draft } = await openCommunity()
   const files = asText(await exported())
   const secrets = new RegExp(
     `private[ .-]|4,711|192\\.0\\.2|Half done</a>|${pictures.ofDraft}|${pictures.ofVenue}|${draft.id}`,
@@ -27,7 +28,7 @@ it('keeps all that visitors may not see out of public/', async () => {
 })
 
 it('names no one on a board, and leaves out what is hidden, secret or anonymous even to organizers', async () => {
-  const { pictures } = await aCommunity()
+  const { pictures } = await openCommunity()
   const files = asText(await exported())
   expect(having(files, new RegExp(`UNLISTED|${pictures.removed}`))).toEqual([])
   const topics = JSON.parse(files['private/topics.json'] ?? '')
@@ -37,14 +38,14 @@ it('names no one on a board, and leaves out what is hidden, secret or anonymous 
 })
 
 it('leaves out votes that are still hidden', async () => {
-  const { next } = await aCommunity()
+  const { next } = await openCommunity()
   await db().board.update({ where: { id: next.id }, data: { votesHidden: true, sealed: true } })
   const topics = JSON.parse(asText(await exported())['private/topics.json'] ?? '')
   expect(topics).toContainEqual(expect.objectContaining({ title: 'Calendars', votes: 0, interest: 0 }))
 })
 
 it('makes a site whose links and pictures all lead to its files', async () => {
-  const { pictures } = await aCommunity()
+  const { pictures } = await openCommunity()
   const files = asText(await exported())
   const targets = Object.entries(files).flatMap(([path, text]) => {
     const pattern = path.endsWith('.html') ? /(?:href|src)="(?!https?:|#)([^"#]+)/g : /\]\((?!https?:|\/)([^)]+)\)/g
@@ -82,7 +83,7 @@ it('has every public event in a calendar and in the lists, however many there ar
 })
 
 it('says in its spreadsheets who agreed, who left and who is blocked', async () => {
-  await aCommunity()
+  await openCommunity()
   const files = await exported()
   const rowsOf = (name: string): Record<string, string>[] =>
     parse(files.get(`private/${name}.csv`) ?? '', { bom: true, columns: true })
@@ -106,7 +107,7 @@ it('says in its spreadsheets who agreed, who left and who is blocked', async () 
 })
 
 it('exports one snapshot, and does not block writers', async () => {
-  const { past } = await aCommunity()
+  const { past } = await openCommunity()
   const before = asText(await exported())
   const during = await exported(async (path) => {
     if (path !== 'public/index.html') return

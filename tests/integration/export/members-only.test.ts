@@ -4,15 +4,17 @@ import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
 import { z } from 'zod'
 import { waitForAllServers } from '#lib/auth/site-access'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { saveAccessSettings } from '#lib/site/store'
 import { aCommunity, asText, exported, type Files } from '#tests/support/community'
-import { databaseUrl, resetDatabase } from '#tests/support/database'
+import { resetDatabase } from '#tests/support/database'
 import { fingerprint, tablesThatHold } from '#tests/support/dump'
 import { aMember, anEvent, aPerson, codeOf, valued } from '#tests/support/factories'
+import { openCommunity, openSample } from '#tests/support/filled-sites'
 
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
@@ -51,7 +53,7 @@ function theirExport(): Promise<Files> {
 
 describe('the export of a site for members only', () => {
   it('has the website in private/, and offers nothing to publish', async () => {
-    await aCommunity()
+    await openCommunity()
     const whilePublic = await exported()
     await makeMembersOnly()
     const files = await exported()
@@ -74,7 +76,7 @@ describe('the export of a site for members only', () => {
   })
 
   it('leaves no trace once the site is public again', async () => {
-    await aCommunity()
+    await openCommunity()
     await saveAccessSettings(db(), { access: 'public', memberDomains: ['staff.example.org'] })
     const files = await exported()
 
@@ -107,7 +109,7 @@ describe('importing it', () => {
     await prepare()
     const seen: unknown[] = []
     vi.mocked(waitForAllServers).mockImplementation(async () => {
-      seen.push((await accessSettings())?.access, await tablesThatHold(databaseUrl, 'Spring'))
+      seen.push((await accessSettings())?.access, await tablesThatHold(env().databaseUrl, 'Spring'))
     })
 
     valued(await tryImport(files))
@@ -129,13 +131,13 @@ describe('importing it', () => {
   it('says so in the preview, which changes nothing', async () => {
     const files = await theirExport()
     await seedEmptySite('A new site')
-    const before = await fingerprint(databaseUrl)
+    const before = await fingerprint(env().databaseUrl)
 
     const { problems } = valued(await tryImport(files, { dryRun: true }))
 
     expect(problems[0]?.message).toContain('for members only. This site becomes one too.')
     expect(problems[1]?.message).toContain('staff.example.org')
-    expect(await fingerprint(databaseUrl)).toEqual(before)
+    expect(await fingerprint(env().databaseUrl)).toEqual(before)
   })
 
   const subscriber = { email: 'sam@example.org', source: 'home', askedAt: new Date(), confirmedAt: new Date() }
@@ -144,18 +146,18 @@ describe('importing it', () => {
     ['an event', () => anEvent()],
     ['a member', () => aPerson('Sam')],
     ['a subscriber', () => db().subscription.create({ data: { id: newId(), ...subscriber } })],
-    ['the sample', () => resetDatabase().then(() => seedSample())],
+    ['the sample', () => openSample()],
   ])('is refused by a public site with %s', async (_, fill) => {
     const files = await theirExport()
     await seedEmptySite('A new site')
     await fill()
-    const before = await fingerprint(databaseUrl)
+    const before = await fingerprint(env().databaseUrl)
 
     for (const dryRun of [true, false])
       expect(await tryImport(files, { dryRun })).toMatchObject({
         failure: { code: 'site-is-public', message: expect.stringContaining('Site settings') },
       })
-    expect(await fingerprint(databaseUrl)).toEqual(before)
+    expect(await fingerprint(env().databaseUrl)).toEqual(before)
   })
 
   it('adds to a site for members only, which keeps its domains', async () => {
@@ -177,7 +179,7 @@ describe('importing it', () => {
     vi.mocked(waitForAllServers).mockImplementation(() => saveAccessSettings(db(), { access: 'public' }))
 
     expect(codeOf(await tryImport(files))).toBe('site-is-public')
-    expect(await tablesThatHold(databaseUrl, 'Spring')).toEqual({})
+    expect(await tablesThatHold(env().databaseUrl, 'Spring')).toEqual({})
   })
 
   it.each([
@@ -208,9 +210,9 @@ describe('importing it', () => {
 
 describe('an empty site for members only', () => {
   it('stays so with the export of a public site', async () => {
-    await aCommunity()
+    await openCommunity()
     const files = await exported()
-    await resetDatabase()
+    await resetDatabase(env().databaseUrl)
     await seedEmptySite('A new site')
     await makeMembersOnly()
 

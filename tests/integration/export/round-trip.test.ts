@@ -4,19 +4,21 @@ import { visitor } from '#lib/auth/actor'
 import { takenBackTitle } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { listNames } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { getFeed } from '#lib/notes/feeds/queries'
-import { seedEmptySite, seedSample } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { workers } from '#lib/wire'
 import { accepted, aGuest, run } from '#tests/support/board'
-import { aCommunity, asText, exported, type Files } from '#tests/support/community'
-import { databaseUrl, resetDatabase } from '#tests/support/database'
+import { asText, exported, type Files } from '#tests/support/community'
+import { resetDatabase } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { fingerprint } from '#tests/support/dump'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
+import { openCommunity, openSample } from '#tests/support/filled-sites'
 import { claimOf } from '#tests/support/life'
 
 /** Imports the files as an uploaded archive. */
@@ -27,13 +29,13 @@ function tryImport(files: Files, options: ImportOptions = {}) {
 /** Exports the site, and replaces it with an empty one. */
 async function movedOut(): Promise<Files> {
   const files = await exported()
-  await resetDatabase()
+  await resetDatabase(env().databaseUrl)
   await seedEmptySite('A new site')
   return files
 }
 
 it('exports the same files after an import into an empty site', async () => {
-  await aCommunity()
+  await openCommunity()
   const files = await movedOut()
   expect(listNames.filter((name) => String(files.get(`private/${name}.json`)) === '[]\n')).toEqual([])
   valued(await tryImport(files))
@@ -41,9 +43,9 @@ it('exports the same files after an import into an empty site', async () => {
 })
 
 it('previews what an export holds, and who becomes an organizer', async () => {
-  await aCommunity()
+  await openCommunity()
   const files = await movedOut()
-  const before = await fingerprint(databaseUrl)
+  const before = await fingerprint(env().databaseUrl)
   const report = valued(await tryImport(files, { dryRun: true }))
   expect(report.found).toEqual({ people: 4, events: 7, notes: 3, resources: 1, entries: 2, topics: 1 })
   expect(report.items).toContainEqual(
@@ -51,11 +53,11 @@ it('previews what an export holds, and who becomes an organizer', async () => {
   )
   expect(report.problems.at(-1)?.message).toContain('organizers: olga@private.example.org')
   expect(await tryImport(files, { draft: true })).toMatchObject({ ok: false, failure: { code: 'invalid' } })
-  expect(await fingerprint(databaseUrl)).toEqual(before)
+  expect(await fingerprint(env().databaseUrl)).toEqual(before)
 })
 
 it('brings the sample back, also from private/ alone', async () => {
-  await seedSample()
+  await openSample()
   const files = await movedOut()
   valued(
     await tryImport(
@@ -66,7 +68,7 @@ it('brings the sample back, also from private/ alone', async () => {
 })
 
 it('changes nothing the second time, and brings back nothing that was edited or deleted', async () => {
-  const { past, next } = await aCommunity()
+  const { past, next } = await openCommunity()
   const files = await movedOut()
   valued(await tryImport(files))
   await db().event.delete({ where: { id: past.id } })
@@ -74,13 +76,13 @@ it('changes nothing the second time, and brings back nothing that was edited or 
   await db().person.delete({ where: { email: 'ana@private.example.org' } })
   await db().resource.deleteMany()
   await db().site.updateMany({ data: { name: 'Coffee Club' } })
-  const before = await fingerprint(databaseUrl)
+  const before = await fingerprint(env().databaseUrl)
   expect(valued(await tryImport(files)).counts.new).toBe(0)
-  expect(await fingerprint(databaseUrl)).toEqual(before)
+  expect(await fingerprint(env().databaseUrl)).toEqual(before)
 })
 
 it('sends no reminder or invitation that is already due', async () => {
-  const { next } = await aCommunity()
+  const { next } = await openCommunity()
   await db().invitation.deleteMany()
   await db().subscription.updateMany({ data: { endedAt: null } })
   await db().subscription.updateMany({ where: { email: { startsWith: 'bo' } }, data: { email: 'fay@example.org' } })
@@ -95,7 +97,7 @@ it('sends no reminder or invitation that is already due', async () => {
 })
 
 it('leaves boards that work, and notes that the library knows', async () => {
-  const { past, next } = await aCommunity()
+  const { past, next } = await openCommunity()
   valued(await tryImport(await movedOut()))
   const closed = valued(await getBoard(claimOf(await aMember('Ida', 'organizer')), past.id))
   expect(closed).toMatchObject({
@@ -111,7 +113,7 @@ it('leaves boards that work, and notes that the library knows', async () => {
 })
 
 it('keeps which topics were taken back, and tells it by the title in an export of 0.3.0', async () => {
-  const { next } = await aCommunity()
+  const { next } = await openCommunity()
   await db().topic.updateMany({ where: { boardId: next.id }, data: { title: takenBackTitle() } })
   const files = await movedOut()
   const takenBack = () => db().topic.findMany({ where: { takenBack: true }, select: { boardId: true } })
@@ -127,7 +129,7 @@ it('keeps which topics were taken back, and tells it by the title in an export o
 
 it('keeps the ids of notes in the feeds, also those from an export of 0.6.0', async () => {
   const feedIds = async () => (await getFeed(visitor)).items.map(({ id }) => id).sort()
-  const { past } = await aCommunity()
+  const { past } = await openCommunity()
   const ids = await feedIds()
   const files = await movedOut()
 
@@ -142,7 +144,7 @@ it('keeps the ids of notes in the feeds, also those from an export of 0.6.0', as
 })
 
 it('leaves what a site in use has, and who unsubscribed there', async () => {
-  const { past } = await aCommunity()
+  const { past } = await openCommunity()
   const files = await movedOut()
   const ana = await aPerson('Anabel', { email: 'ana@private.example.org' })
   const now = new Date()
@@ -169,7 +171,7 @@ it('leaves what a site in use has, and who unsubscribed there', async () => {
 })
 
 it('leaves out an event with all that belongs to it, and can add it later', async () => {
-  const { past } = await aCommunity()
+  const { past } = await openCommunity()
   const files = await movedOut()
   valued(await tryImport(files, { skip: [`quorum event ${past.id}`] }))
   expect(await db().event.count({ where: { id: past.id } })).toBe(0)
@@ -178,9 +180,9 @@ it('leaves out an event with all that belongs to it, and can add it later', asyn
 })
 
 it('refuses a damaged export with file, line and cause, and saves nothing', async () => {
-  const { pictures } = await aCommunity()
+  const { pictures } = await openCommunity()
   const files = await movedOut()
-  const before = await fingerprint(databaseUrl)
+  const before = await fingerprint(env().databaseUrl)
   const damages: [name: string, change: (text: string) => string | null, message: RegExp][] = [
     ['quorum.json', (text) => text.replace('1', '3'), /newer version of Quorum/],
     ['rsvps.json', () => null, /^private\/rsvps\.json: This file is missing/],
@@ -209,7 +211,7 @@ it('refuses a damaged export with file, line and cause, and saves nothing', asyn
       failure: { message: expect.stringMatching(message) },
     })
   }
-  expect(await fingerprint(databaseUrl)).toEqual(before)
+  expect(await fingerprint(env().databaseUrl)).toEqual(before)
 })
 
 it('keeps the slugs of earlier releases, unless no browser can request them', async () => {

@@ -8,15 +8,16 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
 import { chooseSetupLanguage, getSetupFormData, setUpCommunity } from '#lib/sample/community-setup'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
-import { seedEmptySite, seedSample } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/setup-checklist'
 import { getSite, getSiteTexts } from '#lib/site/queries'
-import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { openSample } from '#tests/support/filled-sites'
 import { deliver, jobs } from '#tests/support/mails'
 import { allowLog } from '#tests/support/strict-log'
 
@@ -36,7 +37,7 @@ const start = (actor: Actor, local: boolean, change: Partial<typeof form> = {}) 
 let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorum-welcome-'))
-  setBackupSaver({ folder, save: (before) => saveBackup(folder, databaseUrl, before) })
+  setBackupSaver({ folder, save: (before) => saveBackup(folder, env().databaseUrl, before) })
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
@@ -79,7 +80,7 @@ it('makes one first organizer of a local site that has only a name', async () =>
 })
 
 it('keeps the time of the last backup, and makes the next one due', async () => {
-  await seedSample()
+  await openSample()
   const madeAt = new Date()
   await db().backupState.create({ data: { madeAt, dueAt: new Date(Date.now() + 86_400_000) } })
   valued(await start(visitor, true))
@@ -87,7 +88,7 @@ it('keeps the time of the last backup, and makes the next one due', async () => 
 })
 
 it('replaces the sample after a backup, and does not bring it back', async () => {
-  await seedSample()
+  await openSample()
   await scheduleUpcomingSampleEvents()
   valued(await sendTestMail(await aMember('Olga', 'organizer')))
   await db().site.updateMany({ data: { logoVersion: 4 } })
@@ -109,7 +110,7 @@ it('replaces the sample after a backup, and does not bring it back', async () =>
 })
 
 it('keeps the sample for other machines, after bad input, and if the backup fails', async () => {
-  await seedSample()
+  await openSample()
   expect(codeOf(await start(await aMember('Olga', 'organizer'), false))).toBe('already-started')
   expect(codeOf(await start(visitor, true, { email: '' }))).toBe('invalid')
   expect(codeOf(await start(visitor, true, { logo: Uint8Array.of(1, 2, 3) }))).toBe('not-a-logo')

@@ -34,6 +34,7 @@ import { databaseUrl } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { fingerprint } from '#tests/support/dump'
 import { aMember } from '#tests/support/factories'
+import { openSample } from '#tests/support/filled-sites'
 import { deliver, mailbox, outbox } from '#tests/support/mails'
 import { replay, withoutWords } from '#tests/support/replay'
 
@@ -149,7 +150,7 @@ it('has guests at each made-up event: new and returning ones, most of whom came 
 })
 
 it('says in feeds and calendars that it is a sample, and sends its guests no email', async () => {
-  await seedSample()
+  await openSample()
   await scheduleUpcomingSampleEvents()
   const feed = await getFeed(visitor)
   expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
@@ -170,7 +171,7 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
 })
 
 it('numbers its events in order, varies their topics, and has a talk night', async () => {
-  await seedSample(now)
+  await openSample(now)
   await scheduleUpcomingSampleEvents(now)
   const all = await db().event.findMany({ orderBy: { date: 'asc' } })
   expect(all.map(({ title }) => Number(/#(\d+)/.exec(title)?.[1]))).toEqual(all.map((_, at) => at + 1))
@@ -179,7 +180,7 @@ it('numbers its events in order, varies their topics, and has a talk night', asy
 })
 
 it('has invited its guests, and has new subscribers whose invitation arrives', async () => {
-  await seedSample()
+  await openSample()
   await scheduleUpcomingSampleEvents()
   expect(await db().announcement.count({ where: { mailed: { gt: 0 } } })).toBe(meetings.length + 1)
   const [next] = await monthly()
@@ -224,7 +225,7 @@ it('creates one community when two processes load it at once', async () => {
 })
 
 it('adds three second Thursdays, one in person, and the next with guests and a board that regular commands fill', async () => {
-  await seedSample(now)
+  await openSample(now)
   await scheduleUpcomingSampleEvents(now)
   const meeting = await db().event.findFirstOrThrow({ where: { date: '2026-12-10' } })
   expect(meeting).toMatchObject({
@@ -248,7 +249,7 @@ it('adds three second Thursdays, one in person, and the next with guests and a b
 })
 
 it('chooses the month by the time that is left, also over the turn of the year', async () => {
-  await seedSample(now)
+  await openSample(now)
   for (const [at, date] of [
     ['2026-12-10T01:59:59Z', '2026-12-10'], // a day before the meeting
     ['2026-12-10T02:00:01Z', '2027-01-14'], // less than a day before it
@@ -263,7 +264,7 @@ it('chooses the month by the time that is left, also over the turn of the year',
 })
 
 it('adds no event if three are planned, and skips a month whose event was canceled', async () => {
-  await seedSample(now)
+  await openSample(now)
   await scheduleUpcomingSampleEvents(now)
   await scheduleUpcomingSampleEvents(now)
   expect(await monthly()).toHaveLength(3)
@@ -278,7 +279,7 @@ it('adds no event if three are planned, and skips a month whose event was cancel
 })
 
 it('gives the next month guests and topics on a site of an earlier release, within its seats', async () => {
-  await seedSample(now)
+  await openSample(now)
   await scheduleUpcomingSampleEvents(now)
   await db().event.deleteMany({ where: { date: { gt: '2026-12-10' } } })
   await db().series.updateMany({ data: { ahead: 1, capacity: 10 } })
@@ -314,7 +315,7 @@ it('refuses to load in production', async () => {
 })
 
 it('does not date the next event’s last change in the future, since feeds show it', async () => {
-  await seedSample()
+  await openSample()
   await scheduleUpcomingSampleEvents()
   expect(await db().event.count({ where: { updatedAt: { gt: new Date(Date.now() + 60_000) } } })).toBe(0)
 })

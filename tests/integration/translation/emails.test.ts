@@ -1,15 +1,17 @@
 import ical from 'ical.js'
 import { afterEach, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { importFile } from '#lib/import/run/commands'
 import { defaultLanguage, setSiteLanguage, testLanguage } from '#lib/language'
 import { getOpenActions } from '#lib/notes/action-items/action-items'
 import { publishNotes, startNotes } from '#lib/notes/editing/commands'
-import { seedEmptySite, seedSample } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
-import { aCommunity, exported } from '#tests/support/community'
-import { databaseUrl, resetDatabase } from '#tests/support/database'
+import { exported } from '#tests/support/community'
+import { resetDatabase } from '#tests/support/database'
 import { day, fromNow, hour, valued } from '#tests/support/factories'
+import { openCommunity, openSample } from '#tests/support/filled-sites'
 import { englishWordsIn, Findings, textsOfHtml } from '#tests/support/find-english'
 import { makeContentGreek } from '#tests/support/greek-content'
 import { uploadOf } from '#tests/support/imports'
@@ -19,7 +21,7 @@ import { switchLanguage } from '#tests/support/switch-language'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 
-const sendEveryMailInGreek = () => sendEveryMail(() => makeContentGreek(databaseUrl))
+const sendEveryMailInGreek = () => sendEveryMail(() => makeContentGreek(env().databaseUrl))
 
 function textsOfCalendar(part: InstanceType<typeof ical.Component>): string[] {
   const own = ['name', 'x-wr-calname', 'summary', 'description', 'location', 'comment'].flatMap((name) =>
@@ -56,13 +58,13 @@ it('leaves no English in any email or its calendar file after a switch', async (
 }, 120_000)
 
 it.each([
-  ['a small community', aCommunity],
-  ['the sample', seedSample],
+  ['a small community', openCommunity],
+  ['the sample', openSample],
 ])(
   'leaves no English on the exported pages of %s after a switch',
-  async (_name, create) => {
-    await create()
-    await makeContentGreek(databaseUrl)
+  async (_name, open) => {
+    await open()
+    await makeContentGreek(env().databaseUrl)
     await exported()
     await switchLanguage(testLanguage)
     const pages = [...(await exported())].filter(([path]) => path.endsWith('.html'))
@@ -101,10 +103,10 @@ it('keeps notes, topics and open actions through a switch to German and back, al
 })
 
 it('keeps the language through an export and its import', async () => {
-  await aCommunity()
+  await openCommunity()
   await switchLanguage('de-DE')
   const files = await exported()
-  await resetDatabase()
+  await resetDatabase(env().databaseUrl)
   await seedEmptySite('A new site')
   expect(await db().site.findFirstOrThrow()).toMatchObject({ language: defaultLanguage })
   valued(await importFile(null, uploadOf(Object.fromEntries(files)), {}))
