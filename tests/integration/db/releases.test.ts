@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
@@ -39,8 +38,8 @@ import { invitations } from '#tests/support/invitations'
 import { claimOf } from '#tests/support/life'
 import { deliver, mailbox } from '#tests/support/mails'
 import { switchDatabase } from '#tests/support/other-database'
-import { aRestoredBackup, backupFileOf } from '#tests/support/released-site'
-import { rowsOf } from '#tests/support/rows'
+import { aRestoredBackup } from '#tests/support/released-site'
+import { expectRowsOf } from './backup-rows.ts'
 
 // tests/fixtures/releases/README.md says what the backups and exports hold.
 
@@ -55,26 +54,8 @@ async function open(release: string) {
   return { url, organizer: await aMember('Otto', 'organizer') }
 }
 
-/** The number of rows of each table in a backup. */
-function rowCounts(release: string): [table: string, rows: number][] {
-  const text = gunzipSync(readFileSync(backupFileOf(release))).toString()
-  const tables = text.slice(text.indexOf('\n') + 1).split('\n\\.\n')
-  return tables.slice(0, -1).map((part) => {
-    const [head = '', ...rows] = part.split('\n')
-    return [JSON.parse(head).table, rows.length]
-  })
-}
-
-async function expectRowsOf(release: string, url: string): Promise<void> {
-  // A restore ends sessions, and forgets the other machine's backups and problems.
-  const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
-  const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && !emptied.includes(table))
-  expect(tables.length).toBeGreaterThan(15)
-  for (const [table, rows] of tables)
-    expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
-}
-
-const publicReleases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0']
+// old-backup.test.ts has this test for 0.1.0.
+const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0']
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)

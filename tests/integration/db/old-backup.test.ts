@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { restoreBackup } from '#lib/db/backup/restore'
+import { emptyDatabase } from '#tests/support/other-database'
+import { backupFileOf } from '#tests/support/released-site'
+import { rowsOf } from '#tests/support/rows'
+import { expectRowsOf } from './backup-rows.ts'
+
+// The oldest backup goes through the most migrations. It has its own file so that `npm test` can run it without the others.
+
+it('opens a backup of 0.1.0 with all rows, as a public site', async () => {
+  const url = await emptyDatabase()
+
+  await restoreBackup(url, backupFileOf('0.1.0'))
+
+  await expectRowsOf('0.1.0', url)
+  expect(await rowsOf(url, 'SELECT * FROM "Site"')).toMatchObject([{ access: 'public', memberDomains: [] }])
+})
