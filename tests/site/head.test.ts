@@ -1,0 +1,86 @@
+import type { APIRequestContext } from '@playwright/test'
+import { DomUtils, parseDocument } from 'htmlparser2'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { aMeeting } from '#tests/support/dump'
+import { newProgram } from '#tests/support/shared-site'
+
+// Crawlers and link previews run no scripts, so these tests read the HTML as it is sent.
+
+let request: APIRequestContext
+beforeAll(async () => {
+  request = await newProgram()
+})
+afterAll(() => request.dispose())
+
+type Attributes = Record<string, string>
+type Page = { url: string; title: string; links: Attributes[]; metas: Attributes[] }
+
+async function open(address: string): Promise<Page> {
+  const answer = await request.get(address)
+  const document = parseDocument(await answer.text())
+  const all = (tag: string) => DomUtils.getElementsByTagName(tag, document)
+
+  return {
+    url: answer.url(),
+    title: DomUtils.textContent(all('title').slice(0, 1)),
+    links: all('link').map(({ attribs }) => attribs),
+    metas: all('meta').map(({ attribs }) => attribs),
+  }
+}
+
+function linksOf(page: Page, kind: string): string[] {
+  return page.links.filter(({ rel }) => rel === kind).map(({ href = '' }) => href)
+}
+
+function onlyLinkOf(page: Page, kind: string): string {
+  const links = linksOf(page, kind)
+  expect(links, `${kind} of ${page.url}`).toHaveLength(1)
+  return links[0] ?? ''
+}
+
+function metaOf(page: Page, key: string): string {
+  const meta = page.metas.find(({ property, name }) => property === key || name === key)
+  expect(meta, `${key} of ${page.url}`).toBeDefined()
+  return meta?.content ?? ''
+}
+
+test("the manifest has the community's name, and all linked icons exist", async () => {
+  const page = await open('/')
+  const manifest = await (await request.get(onlyLinkOf(page, 'manifest'))).json()
+  expect(manifest.name).toBe(page.title)
+
+  const links = [...linksOf(page, 'icon'), ...linksOf(page, 'apple-touch-icon')]
+  const icons = manifest.icons.map(({ src }: { src: string }) => src)
+  expect(links.length).toBe(3)
+  for (const address of [...links, ...icons]) {
+    const answer = await request.get(address)
+    expect(answer.status(), address).toBe(200)
+    expect(answer.headers()['content-type'], address).toMatch(/^image\//)
+  }
+})
+
+test('the site, events and notes have link previews with alternative text', async () => {
+  const { slug } = await aMeeting('A picture with words')
+  const seen = new Set<string>()
+
+  for (const address of ['/', '/about', `/events/${slug}`, '/notes/2023-04-06-coffee-chat-01']) {
+    const page = await open(address)
+    const said = (key: string) => metaOf(page, key)
+    expect([said('og:image:width'), said('og:image:height'), said('twitter:card')]).toEqual([
+      '1200',
+      '630',
+      'summary_large_image',
+    ])
+    expect(said('og:image:alt')).not.toBe('')
+    expect(said('description')).not.toBe('')
+
+    const canonical = onlyLinkOf(page, 'canonical')
+    expect(new URL(canonical).href).toBe(new URL(address, page.url).href)
+    expect(said('og:url')).toBe(canonical)
+
+    const picture = await request.get(said('og:image'))
+    expect(picture.headers()['content-type']).toBe('image/png')
+    seen.add(picture.url())
+  }
+  expect(seen.size).toBe(4)
+})
