@@ -21,7 +21,7 @@ let database: { stop: () => Promise<void> }
 
 test.beforeAll(async () => {
   test.setTimeout(900_000)
-  own = await OwnSite.start('injections')
+  own = await OwnSite.startWithSample('injections')
   const { url, ...rest } = await own.database()
   database = rest
   const client = new Pool({ connectionString: url })

@@ -22,7 +22,7 @@ import { mailsTo } from '#tests/support/site'
 let site: OwnSite
 
 test.beforeEach(async () => {
-  site = await OwnSite.start('languages')
+  site = await OwnSite.startWithSample('languages')
 })
 test.afterEach(() => site.remove())
 

@@ -43,7 +43,7 @@ let world: World
 let links: { kind: string; url: URL }[]
 
 test.beforeAll(async () => {
-  own = await OwnSite.start('links')
+  own = await OwnSite.startWithSample('links')
   await own.rows(`UPDATE "Site" SET language = 'de-DE'`)
   // The site reads its language when it starts.
   await own.stop()

@@ -9,6 +9,7 @@ import { OwnSite } from '#tests/support/own-site'
 import { signInByHand } from '#tests/support/site'
 
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
+// Like a reader's site, that one starts with an empty data folder.
 
 const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')
 

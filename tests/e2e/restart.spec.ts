@@ -16,7 +16,7 @@ let guest: Page
 test.describe.configure({ mode: 'serial' })
 test.beforeAll(async ({ browser, playwright }) => {
   // These tests make the site fail, so its errors go to a file.
-  site = await OwnSite.start('restart', undefined, openSync('tests/.results/restart.log', 'w'))
+  site = await OwnSite.startWithSample('restart', undefined, openSync('tests/.results/restart.log', 'w'))
   moderator = await playwright.request.newContext({ baseURL: site.url })
   await signInByApi(moderator, 'organizer')
   guest = await browser.newPage({ baseURL: site.url })

@@ -8,7 +8,7 @@ let site: OwnSite
 
 test.use({ timezoneId: 'Asia/Calcutta', locale: 'en-IN' })
 test.beforeAll(async () => {
-  site = await OwnSite.start('welcome')
+  site = await OwnSite.startWithSample('welcome')
 })
 test.afterAll(() => site.remove())
 

@@ -6,6 +6,7 @@ import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
 import { installIfRootOnDebian } from '#tests/commands/testing/debian'
 import { hasProgram, needs } from '#tests/support/needs'
 import { OwnSite } from '#tests/support/own-site'
+import { copySample } from '#tests/support/seeded-folder'
 
 // The steps that open docs/api.md. They start the discussion of the sample's next event, so each run has its own site.
 
@@ -46,6 +47,7 @@ it(
 async function startSample() {
   const site = await OwnSite.prepare('api-example')
   onTestFinished(() => site.remove())
+  await copySample(site.folder)
   await site.start()
 
   const [event] = await site.rows<{ id: string; startsAt: Date }>(

@@ -7,6 +7,7 @@ import { untilAnswers } from '#tests/support/answers'
 import { meetingRow } from '#tests/support/meeting'
 import { freePort } from '#tests/support/ports'
 import { insertion, rowsOf } from '#tests/support/rows'
+import { copySample } from '#tests/support/seeded-folder'
 
 /** A separate site with its own process and data folder, which a test can stop, kill and restart. */
 export class OwnSite {
@@ -33,9 +34,17 @@ export class OwnSite {
     return new OwnSite(port, name, env(port), log)
   }
 
-  /** The same, started. */
+  /** The same, started with an empty data folder. */
   static async start(...given: Parameters<typeof OwnSite.prepare>): Promise<OwnSite> {
     const site = await OwnSite.prepare(...given)
+    await site.start()
+    return site
+  }
+
+  /** Quicker than `start`, for a site in local mode with today's date: it gets a copy of the sample community. */
+  static async startWithSample(...given: Parameters<typeof OwnSite.prepare>): Promise<OwnSite> {
+    const site = await OwnSite.prepare(...given)
+    await copySample(site.folder)
     await site.start()
     return site
   }

@@ -14,7 +14,7 @@ declare module 'vitest' {
 /** Starts one site for the run: the production build with the sample community. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   mkdirSync(dirname(httpLog), { recursive: true })
-  const site = await OwnSite.start('', () => ({ LOG_LEVEL: 'info' }), openSync(httpLog, 'w'))
+  const site = await OwnSite.startWithSample('', () => ({ LOG_LEVEL: 'info' }), openSync(httpLog, 'w'))
   await haltTimedJobs(site)
   project.provide('sitePort', site.port)
   return () => site.remove()

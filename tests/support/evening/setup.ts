@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { findLibfaketime } from '#tests/commands/testing/clock'
 import { test as browserTest, needs } from '#tests/support/browser'
 import { OwnSite } from '#tests/support/own-site'
+import { copySampleAt } from '#tests/support/seeded-folder'
 import { Clock } from './clock.ts'
 import { secondThursdayOf, year } from './community.ts'
 import { aGuest, aLaptop, aPerson, aPhone, type Guest, type Person } from './people.ts'
@@ -19,11 +20,13 @@ export type Evening = {
 /** A time on the day of February's event. */
 export const tonight = (time: string): Date => new Date(`${secondThursdayOf('02')}T${time}Z`)
 
+const usualStart = new Date(`${year}-01-02T12:00Z`)
+
 /** The `test` of the evenings. Its site starts with the sample community, at `startsAt`. */
 export const test = browserTest.extend<{ evening: Evening; startsAt: Date }>({
   timezoneId: 'UTC',
   locale: 'en-US',
-  startsAt: [new Date(`${year}-01-02T12:00Z`), { option: true }],
+  startsAt: [usualStart, { option: true }],
 
   evening: async ({ browser, startsAt }, use) => {
     const libfaketime = await findLibfaketime()
@@ -34,6 +37,8 @@ export const test = browserTest.extend<{ evening: Evening; startsAt: Date }>({
     const setting = [browser, site.url, clock] as const
 
     try {
+      // A copy only saves time if several sites start on its date.
+      if (+startsAt === +usualStart) await copySampleAt(usualStart, libfaketime, site.folder)
       await clock.startDay(startsAt)
       await use({
         site,
