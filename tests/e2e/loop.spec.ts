@@ -11,6 +11,7 @@ import { signInByHand } from '#tests/support/site'
 // @essential because it is what every newcomer tries first.
 
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
+// Like a reader's site, that one starts with an empty data folder.
 
 const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')
 
