@@ -1,13 +1,13 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { defineConfig, devices } from '@playwright/test'
-import { chromiumArgs, findChromium } from '#tests/support/chromium'
-import { siteLog } from '#tests/support/log'
-import { oidcClient } from '#tests/support/oidc-client'
-import { freePort } from '#tests/support/ports'
-import { requirePreparedClone } from '#tests/support/prepared-clone'
-import { tierOf } from '#tests/support/tiers'
-import { workersHere } from '#tests/support/workers'
+import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
+import { freePort } from '#tests/support/network/ports'
+import { requirePreparedClone } from '#tests/support/runner/prepared-clone'
+import { tierOf } from '#tests/support/runner/tiers'
+import { workersHere } from '#tests/support/runner/workers'
+import { oidcClient } from '#tests/support/sign-in/oidc-client'
+import { siteLog } from '#tests/support/sites/log'
 
 // An old Node must get this far, so the imports above use nothing that it lacks, such as `globSync`.
 requirePreparedClone()

@@ -1,7 +1,7 @@
 import { defineConfig, type Plugin } from 'vitest/config'
-import { GivenOrderSequencer } from './tests/support/file-order.ts'
-import { requirePreparedClone } from './tests/support/prepared-clone.ts'
-import { workersHere } from './tests/support/workers.ts'
+import { GivenOrderSequencer } from './tests/support/runner/file-order.ts'
+import { requirePreparedClone } from './tests/support/runner/prepared-clone.ts'
+import { workersHere } from './tests/support/runner/workers.ts'
 
 requirePreparedClone()
 
@@ -32,8 +32,12 @@ const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 1 }, testTimeo
 
 /** Gives each worker a database of its own. */
 const withDatabase = {
-  globalSetup: ['tests/support/database-server.ts'],
-  setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts', 'tests/support/database.ts'],
+  globalSetup: ['tests/support/database/database-server.ts'],
+  setupFiles: [
+    'tests/support/runner/strict-output.ts',
+    'tests/support/runner/seeded-properties.ts',
+    'tests/support/database/database.ts',
+  ],
   env: { TZ: 'Australia/Lord_Howe', LOG_LEVEL: 'silent' },
   ...shared,
   // Room for tests with thousands of people on a busy machine with a slow disk.
@@ -42,7 +46,7 @@ const withDatabase = {
 }
 
 const unit = {
-  setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts'],
+  setupFiles: ['tests/support/runner/strict-output.ts', 'tests/support/runner/seeded-properties.ts'],
   // An unusual zone with half an hour of daylight saving time, which reveals code that depends on the machine's zone.
   env: { TZ: 'Australia/Lord_Howe' },
   // Property tests with many histories take a while on a busy machine.
@@ -90,7 +94,7 @@ export default defineConfig({
         test: {
           name: 'site',
           include: ['tests/site/**/*.test.ts'],
-          globalSetup: ['tests/support/start-shared-site.ts'],
+          globalSetup: ['tests/site/support/start-shared-site.ts'],
           ...sites,
         },
       },

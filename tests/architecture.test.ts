@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { ownEventFilters } from '#tests/support/architecture-event-status'
-import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
-import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#tests/support/architecture-imports'
-import { topLevel } from '#tests/support/architecture-layout'
-import { fetchWrappers, pathPatterns, responsePatches } from '#tests/support/architecture-owners'
-import * as check from '#tests/support/architecture-text'
-import { needs } from '#tests/support/needs'
+import { ownEventFilters } from '#tests/architecture/event-status'
+import { importsOf, readSources, readTopLevel, type Source } from '#tests/architecture/files'
+import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#tests/architecture/imports'
+import { topLevel } from '#tests/architecture/layout'
+import { fetchWrappers, pathPatterns, responsePatches } from '#tests/architecture/owners'
+import * as check from '#tests/architecture/text'
+import { needs } from '#tests/support/runner/needs'
 
 const sources = readSources()
 const read = (path: string) => sources.find((source) => source.path === path)?.text ?? ''
@@ -138,8 +138,8 @@ describe('the checks', () => {
     ['lib/http/handler/handle-json-route.ts', "import { Button } from '#components/ui/button.tsx'"],
     ['lib/db/client.ts', "import { currentContext } from '../http/request-context.ts'"],
     ['lib/jobs/worker.ts', "import { workers } from '../wire.ts'"],
-    ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/factories'"],
-    ['lib/cli/seed.ts', "import { anEvent } from '#tests/support/factories'"],
+    ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/community/factories'"],
+    ['lib/cli/seed.ts', "import { anEvent } from '#tests/support/community/factories'"],
   ])('refuse an import in %s: %s', (path, line) => expect(importing(path, line)).toHaveLength(1))
 
   it('allow functions of other domains only if they take tx', () => {

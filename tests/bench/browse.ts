@@ -1,7 +1,7 @@
 import { type Browser, type BrowserContext, type CDPSession, chromium, devices, type Page } from '@playwright/test'
 import type { Bench } from '#tests/bench/bench'
 import { ensureChromium } from '#tests/commands/testing/browser'
-import { chromiumArgs } from '#tests/support/chromium'
+import { chromiumArgs } from '#tests/support/browser/chromium'
 
 /** Lighthouse's mobile profile: a CPU four times slower, and slow 4G. */
 const slowdown = 4

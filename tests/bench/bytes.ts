@@ -10,7 +10,7 @@ import { emptyPage } from '#tests/bench/pages'
 import { meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { type Row, row } from '#tests/bench/table'
 import { ensureChromium } from '#tests/commands/testing/browser'
-import { chromiumArgs } from '#tests/support/chromium'
+import { chromiumArgs } from '#tests/support/browser/chromium'
 
 /** A page counts as loaded after this time in ms without a request. The network is never idle, because of the stream. */
 const QUIET_MS = 1_000

@@ -10,7 +10,7 @@ import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { type Figures, inTurn, p50p99, pairOf } from '#tests/bench/numbers'
 import { openSite, type Site } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
-import { useEnv as setTestEnv } from '#tests/support/env'
+import { useEnv as setTestEnv } from '#tests/support/runner/env'
 
 /** A route handler that returns the JSON that it receives. */
 const emptyRoute = '/local/empty-route'

@@ -12,7 +12,7 @@ import { openRelease, releaseNote } from '#tests/bench/release'
 import { openRoom, signInAsModerator } from '#tests/bench/room'
 import { openSite, type Site } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
-import { calendarOf, type Files, uploadOf } from '#tests/support/imports'
+import { calendarOf, type Files, uploadOf } from '#tests/support/text/imports'
 
 const VOTE_EVERY_MS = 100
 /** They take turns, because one guest would reach the hourly limit of commands. */

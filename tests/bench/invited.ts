@@ -10,7 +10,7 @@ import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { insistOnSeats, untilMailed } from '#tests/bench/confirms'
 import { type Figures, percentile } from '#tests/bench/numbers'
 import type { Site } from '#tests/bench/site'
-import { useEnv as setTestEnv } from '#tests/support/env'
+import { useEnv as setTestEnv } from '#tests/support/runner/env'
 
 const zipped = { 'accept-encoding': 'gzip' }
 const formType = { 'content-type': 'application/x-www-form-urlencoded' }

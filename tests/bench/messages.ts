@@ -10,8 +10,8 @@ import { peakMb } from '#tests/bench/cpu'
 import type { MailerAsk } from '#tests/bench/mailer'
 import { type Program, startProgram } from '#tests/bench/program'
 import { row } from '#tests/bench/table'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
-import { type SmtpServer, startSmtp } from '#tests/support/smtp'
+import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 /** Jobs that a worker runs at the same time (lib/jobs/graphile-runner.ts). */
 const AT_ONCE = 4

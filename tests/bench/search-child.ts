@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, disconnect } from '#lib/db/client'
 import { searchSite } from '#lib/search/queries'
 import { answerParent } from '#tests/bench/child'
-import { useEnv as setTestEnv } from '#tests/support/env'
+import { useEnv as setTestEnv } from '#tests/support/runner/env'
 
 // Searches as the site does, through its own connections.
 

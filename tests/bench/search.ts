@@ -8,7 +8,7 @@ import type { SearchAsk, SearchReply } from '#tests/bench/search-child'
 import { searches } from '#tests/bench/searches'
 import { row } from '#tests/bench/table'
 import { addTexts, textsFor } from '#tests/bench/texts'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 /** The slowest searches of each sort in a large community and in one of a tenth, beside reading as many rows by their key. */
 export async function measureSearch(bench: Bench): Promise<Findings> {

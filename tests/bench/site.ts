@@ -7,9 +7,9 @@ import type { Bench } from '#tests/bench/bench'
 import { shellEnv } from '#tests/bench/clone'
 import { cpuSeconds, peakMb } from '#tests/bench/cpu'
 import { startProgram } from '#tests/bench/program'
-import { isMonthly } from '#tests/support/meeting'
-import { freePort } from '#tests/support/ports'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { isMonthly } from '#tests/support/community/meeting'
+import { freePort } from '#tests/support/network/ports'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 import { heapOptionsOf } from '../../lib/cli/bootstrap/heap-options.mjs'
 
 /** A site with the sample community: the production build, with its own process and database. */

@@ -9,7 +9,7 @@ import { cloneEnv, freshClone, shellEnv } from '#tests/bench/clone'
 import { monotonicMs } from '#tests/bench/numbers'
 import { runProgram, startProgram } from '#tests/bench/program'
 import { row } from '#tests/bench/table'
-import { freePort } from '#tests/support/ports'
+import { freePort } from '#tests/support/network/ports'
 
 const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--include=dev', '--include=optional']
 

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { vi } from 'vitest'
-import { chromiumArgs } from '#tests/support/chromium'
-import { freePort } from '#tests/support/ports'
+import { chromiumArgs } from '#tests/support/browser/chromium'
+import { freePort } from '#tests/support/network/ports'
 import { programOf } from './programs.ts'
 
 // Chromium with real windows, driven over the DevTools protocol. Playwright would keep every tab visible and turn off

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { vi } from 'vitest'
 import { programOf } from '#tests/browsers/programs'
 import { Browser } from '#tests/browsers/webdriver'
-import { freePort } from '#tests/support/ports'
+import { freePort } from '#tests/support/network/ports'
 import { ensureProgram } from '../../lib/programs/install.mjs'
 
 /** A browser's driver: the command that starts it on a port, and what to ask it for. */

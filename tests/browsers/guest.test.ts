@@ -4,10 +4,10 @@ import type { BoardPage } from '#lib/board/queries'
 import { newId } from '#lib/ids'
 import { engines, startBrowser } from '#tests/browsers/engines'
 import type { Browser } from '#tests/browsers/webdriver'
-import { awaitConfirmLink, guestWords } from '#tests/support/guest'
-import { OwnSite } from '#tests/support/own-site'
-import { startRelay } from '#tests/support/relay'
-import { freshAddress, signInByApi } from '#tests/support/site'
+import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
+import { startRelay } from '#tests/support/browser/relay'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { freshAddress, signInByApi } from '#tests/support/sites/site'
 
 let site: OwnSite
 let moderator: APIRequestContext

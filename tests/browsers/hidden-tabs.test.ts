@@ -2,8 +2,8 @@ import { type APIRequestContext, request } from '@playwright/test'
 import { expect, it, onTestFinished } from 'vitest'
 import type { BoardPage } from '#lib/board/queries'
 import { newId } from '#lib/ids'
-import { OwnSite } from '#tests/support/own-site'
-import { signInByApi } from '#tests/support/site'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { signInByApi } from '#tests/support/sites/site'
 import { type DevTools, startChromiumWithWindows } from './devtools.ts'
 
 // Eight people look at a call, and their boards stay hidden behind it. Each acts only when their tab's title asks them

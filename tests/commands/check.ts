@@ -4,12 +4,12 @@ import type { Lifecycle } from '#lib/cli/command/lifecycle'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
+import { readSources } from '#tests/architecture/files'
 import { type CheckPlan, planCheck } from '#tests/commands/testing/check-plan'
 import { runFiles } from '#tests/commands/testing/files'
 import { changedTypes, lint, lintFiles, types, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
 import { uncommittedFiles } from '#tests/commands/testing/uncommitted'
-import { readSources } from '#tests/support/architecture-files'
 
 // npm run check: types, lint and unit tests, before every commit. With uncommitted changes, it checks only what they affect,
 // unless it gets `--all`. `npm run check -- FILE...` runs only these test files.

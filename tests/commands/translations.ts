@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { parsePo } from 'pofile-ts'
-import { isUntranslated, updatedCatalogsOf } from '#tests/support/extract-texts'
-import { parseSource, sourcePaths } from '#tests/support/source-texts'
+import { isUntranslated, updatedCatalogsOf } from '#tests/support/translation/extract-texts'
+import { parseSource, sourcePaths } from '#tests/support/translation/source-texts'
 
 // npm run translations: brings the catalogs up to date with the texts in the source. See docs/translating.md.
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, linkTo, signInByMail } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitMail, freshAddress, linkTo, signInByMail } from '#tests/support/sites/site'
 
 /** Signs a new person in with the code in their mail. */
 async function comeIn(page: Page, email: string, name: string): Promise<void> {

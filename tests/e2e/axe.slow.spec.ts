@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, chooseInMenu, chooseInMore, openMenu, openMore } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting, cancelMeeting, shortenTimeboxes } from '#tests/support/dump'
-import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/guest'
-import { knowSite } from '#tests/support/known'
-import { axeFindings } from '#tests/support/looks'
-import { publishEvent, signInAs } from '#tests/support/site'
+import { bottomBar, chooseInMenu, chooseInMore, openMenu, openMore } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { axeFindings } from '#tests/support/browser/looks'
+import { aMeeting, cancelMeeting, shortenTimeboxes } from '#tests/support/database/dump'
+import { knowSite } from '#tests/support/sites/known'
+import { publishEvent, signInAs } from '#tests/support/sites/site'
 
 // Accessibility of pages after interactions. pages.slow.spec.ts checks every page as it first opens.
 

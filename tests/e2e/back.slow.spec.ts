@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { rowsOf } from '#tests/support/rows'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { signInAs } from '#tests/support/sites/site'
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 const seatSaved = (page: Page) => page.getByRole('main').getByText('Your seat is saved')

@@ -1,21 +1,14 @@
 import { expect, type Page } from '@playwright/test'
-import { bottomBar, choosePhase } from '#tests/support/board-page'
-import type { Clock } from '#tests/support/evening/clock'
-import { secondThursdayOf, startMonthlyCommunity } from '#tests/support/evening/community'
-import {
-  expectInSight,
-  expectToSee,
-  expectWholeInHeader,
-  keepScreen,
-  tap,
-  typeInto,
-} from '#tests/support/evening/in-sight'
-import { pressInMail } from '#tests/support/evening/mailbox'
-import { button, expectToRead, type Guest, press, propose, untilSaved } from '#tests/support/evening/people'
-import { test, tonight } from '#tests/support/evening/setup'
-import { Tally } from '#tests/support/evening/tally'
-import { guestWords } from '#tests/support/guest'
-import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
+import { secondThursdayOf, startMonthlyCommunity } from '#tests/e2e/evening/community'
+import { expectInSight, expectToSee, expectWholeInHeader, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
+import { pressInMail } from '#tests/e2e/evening/mailbox'
+import { button, expectToRead, type Guest, press, propose, untilSaved } from '#tests/e2e/evening/people'
+import { test, tonight } from '#tests/e2e/evening/setup'
+import { Tally } from '#tests/e2e/evening/tally'
+import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
+import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
+import { guestWords } from '#tests/support/browser/guest'
+import type { Clock } from '#tests/support/sites/clock'
 
 // Nine people at a café table, with eight phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
 

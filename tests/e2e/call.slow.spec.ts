@@ -1,10 +1,10 @@
 import { type APIRequestContext, type Browser, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMenu, openMenu } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting, postponeMeeting } from '#tests/support/dump'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { signInAs } from '#tests/support/site'
+import { chooseInMenu, openMenu } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 // The board beside a video call. tests/browsers/hidden-tabs.test.ts has tabs that are really hidden.
 

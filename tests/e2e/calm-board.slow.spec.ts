@@ -1,11 +1,11 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, chooseInMenu } from '#tests/support/board-page'
-import { test as base } from '#tests/support/browser'
-import { aMeeting, postponeMeeting } from '#tests/support/dump'
-import { roomTopics } from '#tests/support/full-room'
-import { joinBoardAs } from '#tests/support/guest'
-import { signInAs, signInByApi } from '#tests/support/site'
+import { bottomBar, chooseInMenu } from '#tests/e2e/support/board-page'
+import { test as base } from '#tests/e2e/support/browser'
+import { roomTopics } from '#tests/support/board/full-room'
+import { joinBoardAs } from '#tests/support/browser/guest'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
+import { signInAs, signInByApi } from '#tests/support/sites/site'
 
 // The board shows few controls, keeps them in place, and loses no press and no text.
 

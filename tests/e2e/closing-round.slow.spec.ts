@@ -1,11 +1,11 @@
 import { type APIRequestContext, expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMore, choosePhase } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { roomNames, roomTopics } from '#tests/support/full-room'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { signInAs } from '#tests/support/site'
+import { chooseInMore, choosePhase } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { roomNames, roomTopics } from '#tests/support/board/full-room'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 const takeaways = [
   'Run the failover on a Tuesday morning, with everyone watching.',

@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import sharp from 'sharp'
-import { openWithoutScriptsYet, test } from '#tests/support/browser'
-import { listenForComplaints } from '#tests/support/complaints'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { axeFindings } from '#tests/support/looks'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { freshAddress, signInAs, signInByMail } from '#tests/support/site'
+import { openWithoutScriptsYet, test } from '#tests/e2e/support/browser'
+import { listenForComplaints } from '#tests/e2e/support/complaints'
+import { axeFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
 
 const picture = await sharp({ create: { width: 300, height: 200, channels: 3, background: 'teal' } })
   .png()

@@ -3,11 +3,11 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { axeFindings } from '#tests/support/looks'
-import { signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { axeFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs, unfold } from '#tests/support/sites/site'
 
 /** Shows this HTML on another origin. It differs only in its port, so the browser may send the site's cookies. */
 async function onOtherSite(page: Page, html: string, look: () => Promise<void>): Promise<void> {

@@ -1,13 +1,13 @@
 import { expect, type Page } from '@playwright/test'
-import { chooseInTimer, choosePhase } from '#tests/support/board-page'
-import type { Clock } from '#tests/support/evening/clock'
-import { startMonthlyCommunity } from '#tests/support/evening/community'
-import { linkLabeled, pressInMail } from '#tests/support/evening/mailbox'
-import { button, enterCall, expectToRead, type Person, press, propose, untilSaved } from '#tests/support/evening/people'
-import { test, tonight } from '#tests/support/evening/setup'
-import { type Kind, Tally } from '#tests/support/evening/tally'
-import { confirmSeat, expectSeatSaved, guestWords, joinBoardAs } from '#tests/support/guest'
-import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
+import { startMonthlyCommunity } from '#tests/e2e/evening/community'
+import { linkLabeled, pressInMail } from '#tests/e2e/evening/mailbox'
+import { button, enterCall, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
+import { test, tonight } from '#tests/e2e/evening/setup'
+import { type Kind, Tally } from '#tests/e2e/evening/tally'
+import { chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
+import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
+import { confirmSeat, expectSeatSaved, guestWords, joinBoardAs } from '#tests/support/browser/guest'
+import type { Clock } from '#tests/support/sites/clock'
 
 // Guests know only the site's address. From there they follow emails and visible buttons, and never reload a page.
 

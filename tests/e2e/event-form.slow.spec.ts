@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 1440, height: 900 } })
 

@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { expectSeatSaved } from '#tests/support/guest'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { expectSeatSaved } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('a member finds an open role, claims it, and moderates once an organizer accepts', async ({ page }) => {
   await signInAs(page, 'organizer')

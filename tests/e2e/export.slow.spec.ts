@@ -4,9 +4,9 @@ import { pathToFileURL } from 'node:url'
 import { expect } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('an organizer downloads the export, and reads it without the site', async ({ page }, info) => {
   const { slug } = await aMeeting('Tea to go', {

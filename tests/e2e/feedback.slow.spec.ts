@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { saveSeat } from '#tests/support/guest'
-import { rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeat } from '#tests/support/browser/guest'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/sites/site'
 
 const hoursAhead = (hours: number) => new Date(Date.now() + hours * 3_600_000)
 

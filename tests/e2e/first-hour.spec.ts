@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { joinBoardAs } from '#tests/support/guest'
-import { signInAs } from '#tests/support/site'
+import { bottomBar } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { joinBoardAs } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 390, height: 844 } })
 

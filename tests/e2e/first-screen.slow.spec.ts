@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { rowsOf } from '#tests/support/rows'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 
 const phone = { width: 390, height: 664 }
 const laptop = { width: 1440, height: 900 }

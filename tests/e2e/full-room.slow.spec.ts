@@ -1,11 +1,11 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, chooseInMore, choosePhase, openMenu } from '#tests/support/board-page'
-import { test as base } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { roomNames, roomTopics } from '#tests/support/full-room'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { signInAs, signInByApi } from '#tests/support/site'
+import { bottomBar, chooseInMore, choosePhase, openMenu } from '#tests/e2e/support/board-page'
+import { test as base } from '#tests/e2e/support/browser'
+import { roomNames, roomTopics } from '#tests/support/board/full-room'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs, signInByApi } from '#tests/support/sites/site'
 
 // One table of 17 people with 20 topics: what must be in sight, and what must not move.
 

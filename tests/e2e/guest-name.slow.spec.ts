@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, choosePhase } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { signInAs } from '#tests/support/site'
+import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('a guest corrects their name and hands the phone on, and an organizer reopens the board', async ({
   page,

@@ -1,8 +1,8 @@
 import { type APIRequestContext, expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { awaitConfirmLink, confirmSeat, expectSeatSaved, saveSeatButton } from '#tests/support/guest'
-import { awaitMail, freshAddress, publishEvent, signInAs, signInByMail } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved, saveSeatButton } from '#tests/support/browser/guest'
+import { awaitMail, freshAddress, publishEvent, signInAs, signInByMail } from '#tests/support/sites/site'
 
 async function edit(organizer: APIRequestContext, id: string, change: object): Promise<void> {
   const path = `/api/organize/events/${id}`

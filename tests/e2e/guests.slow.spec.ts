@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitSeatMail } from '#tests/support/guest'
-import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitSeatMail } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/sites/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
   await signInAs(page, 'organizer')

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { choosePhase } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { choosePhase } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('a moderator hides a topic from everyone but its author, and restores it, also on a closed board', async ({
   browser,

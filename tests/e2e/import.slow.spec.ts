@@ -2,10 +2,10 @@ import { expect } from '@playwright/test'
 import { toExcel } from '#lib/excel'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitSeatMail, confirmSeat } from '#tests/support/guest'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitSeatMail, confirmSeat } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
 
 test('an organizer uploads a workbook, corrects a column, and imports subscribers', async ({ page }) => {
   const email = freshAddress('imported')

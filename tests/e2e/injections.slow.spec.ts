@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import ical from 'ical.js'
 import { Pool } from 'pg'
-import { test } from '#tests/support/browser'
-import { hearBreaches } from '#tests/support/complaints'
-import { allAtOnce, inject, otherColumns, textColumns, wordColumns } from '#tests/support/injected'
-import { injections } from '#tests/support/injections'
-import { OwnSite } from '#tests/support/own-site'
-import { askRaw } from '#tests/support/raw'
+import { test } from '#tests/e2e/support/browser'
+import { hearBreaches } from '#tests/e2e/support/complaints'
+import { allAtOnce, inject, otherColumns, textColumns, wordColumns } from '#tests/e2e/support/injected'
+import { injections } from '#tests/e2e/support/injections'
+import { askRaw } from '#tests/support/network/raw'
 import { act, actionIds } from '#tests/support/roles/ask'
 import { insert, makeWorld, type Site, type World } from '#tests/support/roles/world'
+import { OwnSite } from '#tests/support/sites/own-site'
 
 // A separate site, whose text fields all contain the whole corpus.
 
@@ -80,7 +80,7 @@ test('the corpus covers every column with user text', async () => {
   expect(injections.length).toBeGreaterThanOrEqual(200)
   const columns = await textColumns(site.client)
   const unknown = columns.filter((name) => !(name in wordColumns) && !otherColumns.test(name))
-  expect(unknown, 'say in tests/support/injected.ts how the corpus gets into it').toEqual([])
+  expect(unknown, 'say in tests/e2e/support/injected.ts how the corpus gets into it').toEqual([])
   expect(Object.keys(wordColumns).filter((name) => !columns.includes(name))).toEqual([])
 })
 

@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMore, choosePhase, openMore } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { chooseInMore, choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('someone offers to introduce a topic without a connection, everyone hears of it, and they change their mind', async ({
   page,

@@ -1,11 +1,11 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/sites/site'
 
 // What a phone's browser leaves for the page.
 test.use({ viewport: { width: 390, height: 664 } })

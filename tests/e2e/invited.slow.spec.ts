@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
 
 test('an organizer moves an event, and tells someone who was invited', async ({ page, request }) => {
   const { id } = await aMeeting(`Invited ${newId().slice(0, 6)}`)

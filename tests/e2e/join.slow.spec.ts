@@ -1,12 +1,12 @@
 import { createServer, type Server } from 'node:http'
 import { expect, type Page } from '@playwright/test'
-import { chooseInMenu, openMenu } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { awaitConfirmLink, awaitSeatMail, saveSeatButton } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { rowsOf } from '#tests/support/rows'
-import { freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { chooseInMenu, openMenu } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink, awaitSeatMail, saveSeatButton } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
 
 /** A page on this machine that stands in for the meeting. */
 let meeting: Server

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs, signInByApi } from '#tests/support/site'
+import { bottomBar } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs, signInByApi } from '#tests/support/sites/site'
 
 // Unsent input is kept during reloads and network outages.
 

@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar } from '#tests/support/board-page'
-import { hydrated, test } from '#tests/support/browser'
-import { aMeeting, shortenTimeboxes } from '#tests/support/dump'
-import { awaitConfirmLink, expectSeatSaved, guestWords } from '#tests/support/guest'
-import { keyboard } from '#tests/support/keys'
-import { awaitMail, freshAddress, signInAs } from '#tests/support/site'
+import { bottomBar } from '#tests/e2e/support/board-page'
+import { hydrated, test } from '#tests/e2e/support/browser'
+import { keyboard } from '#tests/e2e/support/keys'
+import { awaitConfirmLink, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { aMeeting, shortenTimeboxes } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
 
 // Uses only Tab, Enter, Space, arrows, Escape and letters. `keyboard` fails if a focused element shows no focus, or if Tab
 // cannot reach an element.

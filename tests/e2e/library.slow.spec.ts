@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { signInAs } from '#tests/support/sites/site'
 
 test('an organizer writes, previews and publishes an entry, and a reader navigates it', async ({ browser }) => {
   const [organizer, reader] = [

@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { openWithoutScriptsYet, test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/guest'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { openWithoutScriptsYet, test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
 
 test('a guest gets the link again, and the organizer sees what a new time means for them', async ({
   browser,

@@ -5,11 +5,11 @@ import { Pool } from 'pg'
 import { newId } from '#lib/ids'
 import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { everyMail, sendMail } from '#tests/support/every-mail'
-import { OwnSite } from '#tests/support/own-site'
+import { test } from '#tests/e2e/support/browser'
+import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { insert, makeWorld, type Site, type World } from '#tests/support/roles/world'
-import { linksOf, type SentMail } from '#tests/support/site'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { linksOf, type SentMail } from '#tests/support/sites/site'
 
 // The pages behind emailed links, on a small phone, in German, for events that need much room.
 

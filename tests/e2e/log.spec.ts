@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { siteDatabase } from '#tests/support/dump'
-import { secretsIn, siteLog } from '#tests/support/log'
+import { test } from '#tests/e2e/support/browser'
+import { siteDatabase } from '#tests/support/database/dump'
+import { secretsIn, siteLog } from '#tests/support/sites/log'
 
 // Runs last and reads the log of the whole run, including Next's own output.
 

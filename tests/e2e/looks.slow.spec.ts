@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { axeFindings, focusFindings, spacingFindings } from '#tests/support/looks'
+import { test } from '#tests/e2e/support/browser'
+import { axeFindings, focusFindings, spacingFindings } from '#tests/support/browser/looks'
 
 // Tests the page checks themselves, with small pages: each must find its own kind of problem, and nothing on a correct page.
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { chooseInTimer, choosePhase } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { button, expectToRead, press, propose, untilSaved } from '#tests/support/evening/people'
-import { awaitConfirmMail, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
-import { eventIdOf, expectDraft } from '#tests/support/notes-draft'
-import { OwnSite } from '#tests/support/own-site'
-import { signInByHand } from '#tests/support/site'
+import { button, expectToRead, press, propose, untilSaved } from '#tests/e2e/evening/people'
+import { chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
+import { awaitConfirmMail, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { signInByHand } from '#tests/support/sites/site'
 
 // @essential because it is what every newcomer tries first.
 

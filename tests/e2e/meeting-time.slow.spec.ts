@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { rowsOf } from '#tests/support/rows'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { signInAs } from '#tests/support/sites/site'
 
 const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
 

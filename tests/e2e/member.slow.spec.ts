@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { expectSeatSaved, guestWords } from '#tests/support/guest'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {

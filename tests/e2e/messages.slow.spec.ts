@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import sharp from 'sharp'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitMail, freshAddress, mailsTo, type SentMail, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, mailsTo, type SentMail, signInAs } from '#tests/support/sites/site'
 
 test('an organizer writes to guests: preview, a post, to themselves first, later, stopped, sent', async ({
   baseURL,

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/guest'
-import { sidewaysFindings } from '#tests/support/looks'
-import { freshAddress, publishEvent, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/browser/guest'
+import { sidewaysFindings } from '#tests/support/browser/looks'
+import { freshAddress, publishEvent, signInAs } from '#tests/support/sites/site'
 
 // Names and titles in many scripts and directions. Each begins with right-to-left letters, by which the test finds it.
 

@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { expectInSight } from '#tests/support/evening/in-sight'
-import { signInAs } from '#tests/support/site'
-import { someTitles } from '#tests/support/wall-boards'
+import { expectInSight } from '#tests/e2e/evening/in-sight'
+import { test } from '#tests/e2e/support/browser'
+import { someTitles } from '#tests/support/board/wall-boards'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 390, height: 664 } })
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
+import { test } from '#tests/e2e/support/browser'
 
 test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 640 } })
 

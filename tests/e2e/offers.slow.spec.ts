@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { actByLink, expectSeatSaved, saveSeat } from '#tests/support/guest'
-import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { actByLink, expectSeatSaved, saveSeat } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false })
 

@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { awaitConfirmLink } from '#tests/support/guest'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink } from '#tests/support/browser/guest'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {

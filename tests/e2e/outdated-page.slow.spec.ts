@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { actByLink, expectSeatSaved, saveSeat, saveSeatButton } from '#tests/support/guest'
-import { freshAddress, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { actByLink, expectSeatSaved, saveSeat, saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 test('a restored RSVP page shows that the seat was given up since', async ({ page, request }) => {
   const { slug } = await aMeeting('Back again')

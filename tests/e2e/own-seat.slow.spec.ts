@@ -1,12 +1,12 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/dump'
-import { actByLink, awaitConfirmLink, awaitSeatMail, joinBoardAs } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, mailsTo, signInAs } from '#tests/support/site'
+import { bottomBar } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { actByLink, awaitConfirmLink, awaitSeatMail, joinBoardAs } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, linkTo, mailsTo, signInAs } from '#tests/support/sites/site'
 
 // A guest's seat is in their mail app's browser, and the QR code opens another one. `page` is the moderator's.
 

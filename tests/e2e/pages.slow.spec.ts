@@ -1,10 +1,16 @@
 import { expect, type Page, type Response } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { listenForComplaints } from '#tests/support/complaints'
-import { knowSite } from '#tests/support/known'
-import { axeFindings, focusFindings, sharedParts, sidewaysFindings, spacingFindings } from '#tests/support/looks'
-import { addressesFor, type Visit } from '#tests/support/pages'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { listenForComplaints } from '#tests/e2e/support/complaints'
+import {
+  axeFindings,
+  focusFindings,
+  sharedParts,
+  sidewaysFindings,
+  spacingFindings,
+} from '#tests/support/browser/looks'
+import { knowSite } from '#tests/support/sites/known'
+import { addressesFor, type Visit } from '#tests/support/sites/pages'
+import { signInAs } from '#tests/support/sites/site'
 
 test.describe.configure({ mode: 'parallel' })
 

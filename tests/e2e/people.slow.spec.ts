@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
 
 for (const javaScriptEnabled of [true, false])
   test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {

@@ -1,12 +1,12 @@
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMenu } from '#tests/support/board-page'
-import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { joinBoardAs } from '#tests/support/guest'
-import { axeFindings } from '#tests/support/looks'
-import { startRelay } from '#tests/support/relay'
-import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
+import { chooseInMenu } from '#tests/e2e/support/board-page'
+import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/e2e/support/browser'
+import { joinBoardAs } from '#tests/support/browser/guest'
+import { axeFindings } from '#tests/support/browser/looks'
+import { startRelay } from '#tests/support/browser/relay'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/sites/site'
 
 /** A board on which “Tea” is being discussed. `moderate` sends a command as an organizer, and returns its id. */
 type Hour = { id: string; url: string; topicId: string; timeboxId: string; moderate(command: object): Promise<string> }

@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import sharp from 'sharp'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { signInAs, unfold } from '#tests/support/sites/site'
 
 const photo = (background: string) =>
   sharp({ create: { width: 900, height: 600, channels: 3, background } })

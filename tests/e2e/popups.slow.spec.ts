@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/sites/site'
 
 test('the account menu opens by keyboard, closes with Escape, and returns the focus', async ({ page }) => {
   await signInAs(page, 'member')

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { bottomBar, choosePhase } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { axeFindings } from '#tests/support/looks'
-import { signInAs } from '#tests/support/site'
+import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { axeFindings } from '#tests/support/browser/looks'
+import { signInAs } from '#tests/support/sites/site'
 
 test('the practice board leads to a thumb vote, its wall and the finished notes', async ({ page }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click()

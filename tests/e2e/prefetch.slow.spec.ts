@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page, type Request } from '@playwright/test'
 import { paths } from '#lib/paths'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { freshAddress } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { freshAddress } from '#tests/support/sites/site'
 
 const pathOf = (request: Request) => new URL(request.url()).pathname
 

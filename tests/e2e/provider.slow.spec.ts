@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { type Account, startOidcProvider } from '#tests/support/oidc'
-import { freshAddress } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { type Account, startOidcProvider } from '#tests/support/sign-in/oidc'
+import { freshAddress } from '#tests/support/sites/site'
 
 const accounts: Record<string, Account> = {
   Ada: { name: 'Ada of Example ID', email: freshAddress('ada'), email_verified: true },

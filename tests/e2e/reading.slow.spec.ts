@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { signInByApi, signInByMail } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { signInByApi, signInByMail } from '#tests/support/sites/site'
 
 const id = newId()
 const url = `https://example.org/${id}`

@@ -4,10 +4,10 @@ import { type IncomingMessage, request } from 'node:http'
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { Client } from 'pg'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { OwnSite } from '#tests/support/own-site'
-import { signInByApi } from '#tests/support/site'
-import { readFrames } from '#tests/support/sse'
+import { test } from '#tests/e2e/support/browser'
+import { readFrames } from '#tests/support/network/sse'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { signInByApi } from '#tests/support/sites/site'
 
 let site: OwnSite
 let moderator: APIRequestContext

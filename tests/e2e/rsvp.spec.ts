@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test'
 import ICAL from 'ical.js'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
+import { test } from '#tests/e2e/support/browser'
 import {
   awaitConfirmLink,
   awaitConfirmMail,
@@ -9,9 +8,10 @@ import {
   confirmSeat,
   expectSeatSaved,
   saveSeatButton,
-} from '#tests/support/guest'
-import { sidewaysFindings } from '#tests/support/looks'
-import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'
+} from '#tests/support/browser/guest'
+import { sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Search' })
 const field = (page: Page) => dialog(page).getByRole('combobox', { name: 'Search for' })

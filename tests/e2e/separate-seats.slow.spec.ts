@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, postponeMeeting } from '#tests/support/dump'
-import { awaitConfirmLink, awaitSeatMail, confirmSeat, saveSeat, saveSeatButton } from '#tests/support/guest'
-import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitConfirmLink, awaitSeatMail, confirmSeat, saveSeat, saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/sites/site'
 
 const joinOnline = (page: Page) => page.getByRole('button', { name: 'Join online instead' })
 

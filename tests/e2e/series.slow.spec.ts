@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { expectSeatSaved, saveSeatButton } from '#tests/support/guest'
-import { seriesInput } from '#tests/support/series'
-import { type ApiEvent, readEvent, signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { expectSeatSaved, saveSeatButton } from '#tests/support/browser/guest'
+import { seriesInput } from '#tests/support/community/series'
+import { type ApiEvent, readEvent, signInAs, unfold } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {

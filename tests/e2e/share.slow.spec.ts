@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { saveSeat } from '#tests/support/guest'
-import { freshAddress } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeat } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { freshAddress } from '#tests/support/sites/site'
 
 const shareButton = (page: Page) => page.getByRole('button', { name: 'Share', exact: true })
 

@@ -1,10 +1,10 @@
 import { type Browser, expect, type Page } from '@playwright/test'
-import { choosePhase, openMore } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
-import { expectDraft } from '#tests/support/notes-draft'
-import { freshAddress, publishEvent, signInByHand } from '#tests/support/site'
+import { choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { expectDraft } from '#tests/e2e/support/notes-draft'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { freshAddress, publishEvent, signInByHand } from '#tests/support/sites/site'
 
 const timebox = 8
 

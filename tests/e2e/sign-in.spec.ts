@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, linkTo } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 test('a new person signs in by code, enters a name, and signs out everywhere', async ({ page, request }) => {
   const email = freshAddress('ada')

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { openMenu } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { openMenu } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 test('a visitor votes for a similar topic instead, and a double click calls only one speaker', async ({
   page,

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/sites/site'
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })

@@ -1,12 +1,12 @@
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMenu, choosePhase, openMore } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { roomNames, roomTopics } from '#tests/support/full-room'
-import { joinBoardAs } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { signInAs } from '#tests/support/site'
+import { chooseInMenu, choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { roomNames, roomTopics } from '#tests/support/board/full-room'
+import { joinBoardAs } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 // An hour with 24 people at three tables: a moderator's laptop, two phones, and the others through the API.
 

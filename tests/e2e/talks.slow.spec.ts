@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {

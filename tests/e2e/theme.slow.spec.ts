@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { unreadable } from '#tests/support/looks'
-import { monthlyMeeting } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { unreadable } from '#tests/support/browser/looks'
+import { aMeeting } from '#tests/support/database/dump'
+import { monthlyMeeting } from '#tests/support/sites/site'
 
 const dark = 'rgb(13, 22, 44)'
 

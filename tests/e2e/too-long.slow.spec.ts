@@ -1,9 +1,9 @@
 import { expect, type Locator } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { awaitMail, freshAddress, signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { awaitMail, freshAddress, signInAs, unfold } from '#tests/support/sites/site'
 
 const pasted = 'A long chat. '.repeat(400).trim()
 

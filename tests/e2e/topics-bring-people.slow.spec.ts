@@ -1,11 +1,11 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/dump'
-import { guestWords, saveSeatButton } from '#tests/support/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, signInAs, signInByApi, signInByMail } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { guestWords, saveSeatButton } from '#tests/support/browser/guest'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { awaitMail, freshAddress, linkTo, signInAs, signInByApi, signInByMail } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 390, height: 664 } })
 

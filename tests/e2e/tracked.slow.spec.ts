@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { saveSeatButton } from '#tests/support/guest'
-import { freshAddress } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { saveSeatButton } from '#tests/support/browser/guest'
+import { aMeeting } from '#tests/support/database/dump'
+import { freshAddress } from '#tests/support/sites/site'
 
 test('a kept page hydrates, refreshes and navigates with tracking parameters in its address', async ({ page }) => {
   const complaints: string[] = []

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { freshAddress, signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 const text = { markdown: '', tree: JSON.stringify({ type: 'root', children: [] }) }
 

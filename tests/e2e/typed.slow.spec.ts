@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { signInAs } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { signInAs } from '#tests/support/sites/site'
 
 // Next shows its error page for foreign responses: a proxy's 413, a 409 from a version without this form, or an outage.
 test('a form that fails shows its text with the error, and restores it', async ({ page }) => {

@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test'
 import sharp from 'sharp'
 import { newId } from '#lib/ids'
-import { openWithoutScriptsYet, test } from '#tests/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/dump'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { signInAs } from '#tests/support/site'
+import { openWithoutScriptsYet, test } from '#tests/e2e/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { signInAs } from '#tests/support/sites/site'
 
 /** Waits until this tab keeps the text: before its scripts have loaded, a page can't. */
 const untilKept = (page: Page, text: string) =>

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, chooseInMenu, choosePhase, openMore } from '#tests/support/board-page'
-import { test } from '#tests/support/browser'
-import { aMeeting } from '#tests/support/dump'
-import { signInAs } from '#tests/support/site'
+import { bottomBar, chooseInMenu, choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { test } from '#tests/e2e/support/browser'
+import { aMeeting } from '#tests/support/database/dump'
+import { signInAs } from '#tests/support/sites/site'
 
 const titles = (page: Page, list: string) => page.locator(`[data-home="list-${list}"] .topic-title`)
 

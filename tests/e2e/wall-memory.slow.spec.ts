@@ -1,7 +1,7 @@
 import { type CDPSession, expect } from '@playwright/test'
 import { diffViews, type ViewPatch } from '#lib/board/view/patch'
-import { test } from '#tests/support/browser'
-import { anHour, type Given, openWall } from '#tests/support/wall-stream'
+import { test } from '#tests/e2e/support/browser'
+import { anHour, type Given, openWall } from '#tests/e2e/support/wall-stream'
 
 /** How many frames are rendered together, as the board does. */
 const together = 40

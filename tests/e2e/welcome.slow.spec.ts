@@ -1,8 +1,8 @@
 import { globSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { hydrated, test } from '#tests/support/browser'
-import { axeFindings } from '#tests/support/looks'
-import { OwnSite } from '#tests/support/own-site'
+import { hydrated, test } from '#tests/e2e/support/browser'
+import { axeFindings } from '#tests/support/browser/looks'
+import { OwnSite } from '#tests/support/sites/own-site'
 
 let site: OwnSite
 

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
-import { test } from '#tests/support/browser'
-import { publishEvent, signInAs, unfold } from '#tests/support/site'
+import { test } from '#tests/e2e/support/browser'
+import { publishEvent, signInAs, unfold } from '#tests/support/sites/site'
 
 for (const javaScriptEnabled of [true, false])
   test.describe(`${javaScriptEnabled ? 'with' : 'without'} JavaScript`, () => {

@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
-import { secondThursdayOf, startCommunity } from '#tests/support/evening/community'
-import { keepScreen } from '#tests/support/evening/in-sight'
-import { button, expectToRead, press } from '#tests/support/evening/people'
-import { test } from '#tests/support/evening/setup'
-import { axeFindings, sidewaysFindings } from '#tests/support/looks'
-import { youngReadme } from '#tests/support/young-community'
+import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
+import { keepScreen } from '#tests/e2e/evening/in-sight'
+import { button, expectToRead, press } from '#tests/e2e/evening/people'
+import { test } from '#tests/e2e/evening/setup'
+import { youngReadme } from '#tests/e2e/support/young-community'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 
 const sectionOf = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name }) })
 

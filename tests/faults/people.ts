@@ -5,7 +5,7 @@ import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
-import { meetingRow } from '#tests/support/meeting'
+import { meetingRow } from '#tests/support/community/meeting'
 
 /** The role of a client. A `turncoat` is a guest who signs in halfway; a `stranger` has not joined. */
 export type Role = 'moderator' | 'member' | 'guest' | 'turncoat' | 'stranger'

@@ -5,8 +5,8 @@ import { readEnv, setEnv } from '#lib/env'
 import { OwnDatabase } from '#tests/faults/own-database'
 import { type FaultyProxy, openProxy } from '#tests/faults/proxy'
 import { ServerProcess } from '#tests/faults/server-process'
-import { freePort } from '#tests/support/ports'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { freePort } from '#tests/support/network/ports'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 /** Two server processes on one database, each behind a proxy that can fail. */
 export type Site = {

@@ -8,9 +8,9 @@ import ICAL from 'ical.js'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { OwnSite } from '#tests/support/own-site'
-import { awaitMail, linkTo, signInByApi } from '#tests/support/site'
-import { type TextKind, textKinds, typedText } from '#tests/support/typed-text'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { awaitMail, linkTo, signInByApi } from '#tests/support/sites/site'
+import { type TextKind, textKinds, typedText } from '#tests/support/text/typed-text'
 
 // Each kind of text goes the whole way, through the routes: event, RSVP, email, calendar, board, notes, topic, library, tag,
 // search, export, and import into an empty site. PROPERTY_SEED=7 draws other texts.

@@ -4,9 +4,9 @@ import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
 import { installWithApt } from '#tests/commands/testing/debian'
-import { hasProgram, needs } from '#tests/support/needs'
-import { OwnSite } from '#tests/support/own-site'
-import { copySample } from '#tests/support/seeded-folder'
+import { hasProgram, needs } from '#tests/support/runner/needs'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { copySample } from '#tests/support/sites/seeded-folder'
 
 // The steps that open docs/api.md. They start the discussion of the sample's next event, so each run has its own site.
 

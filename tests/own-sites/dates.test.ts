@@ -1,13 +1,13 @@
 import { request as programs } from '@playwright/test'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
-import { awaitConfirmLink, awaitSeatMail } from '#tests/support/guest'
-import { meetingRow } from '#tests/support/meeting'
-import { moveDate } from '#tests/support/moved-date'
-import { needs } from '#tests/support/needs'
-import { OwnSite } from '#tests/support/own-site'
-import { insertion } from '#tests/support/rows'
-import { freshAddress, monthlyMeeting } from '#tests/support/site'
+import { moveDate } from '#tests/own-sites/support/moved-date'
+import { awaitConfirmLink, awaitSeatMail } from '#tests/support/browser/guest'
+import { meetingRow } from '#tests/support/community/meeting'
+import { insertion } from '#tests/support/database/rows'
+import { needs } from '#tests/support/runner/needs'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { freshAddress, monthlyMeeting } from '#tests/support/sites/site'
 
 // A site, its database and its clients on dates that often cause bugs. `npm test -- --date 2027-01-31` runs everything on
 // any other day.

@@ -5,12 +5,12 @@ import { request } from '@playwright/test'
 import { expect, onTestFinished, test } from 'vitest'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { paths } from '#lib/paths'
-import { untilAnswers } from '#tests/support/answers'
-import { awaitSeatMail, saveSeat } from '#tests/support/guest'
-import { freePort } from '#tests/support/ports'
-import { rowsOf } from '#tests/support/rows'
-import { monthlyMeeting } from '#tests/support/site'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { awaitSeatMail, saveSeat } from '#tests/support/browser/guest'
+import { rowsOf } from '#tests/support/database/rows'
+import { freePort } from '#tests/support/network/ports'
+import { untilAnswers } from '#tests/support/sites/answers'
+import { monthlyMeeting } from '#tests/support/sites/site'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 // The GitHub workflow also runs this file on macOS and Windows, so it must not depend on Linux.
 

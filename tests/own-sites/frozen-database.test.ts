@@ -7,11 +7,11 @@ import type pg from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { newClient } from '#lib/db/connection'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { chromiumArgs, findChromium } from '#tests/support/chromium'
-import { type DatabaseRelay, startDatabaseRelay } from '#tests/support/database-relay'
-import { hasProgram, needs } from '#tests/support/needs'
-import { OwnSite } from '#tests/support/own-site'
-import { signInByApi } from '#tests/support/site'
+import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
+import { type DatabaseRelay, startDatabaseRelay } from '#tests/support/database/database-relay'
+import { hasProgram, needs } from '#tests/support/runner/needs'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { signInByApi } from '#tests/support/sites/site'
 
 // A database that neither answers nor closes its connections.
 

@@ -2,11 +2,11 @@ import { randomUUID } from 'node:crypto'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { OwnDatabase } from '#tests/faults/own-database'
 import { ServerProcess } from '#tests/faults/server-process'
-import { meetingRow } from '#tests/support/meeting'
-import { freePort } from '#tests/support/ports'
-import { insertion, rowsOf } from '#tests/support/rows'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
-import { startSmtp } from '#tests/support/smtp'
+import { meetingRow } from '#tests/support/community/meeting'
+import { insertion, rowsOf } from '#tests/support/database/rows'
+import { startSmtp } from '#tests/support/mail/smtp'
+import { freePort } from '#tests/support/network/ports'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 const hour = 3_600_000
 

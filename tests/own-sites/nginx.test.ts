@@ -3,11 +3,11 @@ import { connect as connectHttp2 } from 'node:http2'
 import { request } from 'node:https'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { newId } from '#lib/ids'
-import { asMultipart } from '#tests/support/inbound'
-import { needs } from '#tests/support/needs'
-import { findNginx, type Nginx, startNginx } from '#tests/support/nginx'
-import { OwnSite } from '#tests/support/own-site'
-import { freePort } from '#tests/support/ports'
+import { findNginx, type Nginx, startNginx } from '#tests/own-sites/support/nginx'
+import { asMultipart } from '#tests/support/mail/inbound'
+import { freePort } from '#tests/support/network/ports'
+import { needs } from '#tests/support/runner/needs'
+import { OwnSite } from '#tests/support/sites/own-site'
 
 type Answer = { status: number; headers: IncomingMessage['headers']; text: string }
 type Sent = { method?: string; headers?: Record<string, string>; body?: string; from?: string }

@@ -8,11 +8,11 @@ import { expect, onTestFinished, test } from 'vitest'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
-import { commandLineOfSite } from '#tests/support/command-line'
-import { awaitConfirmLink, awaitSeatMail } from '#tests/support/guest'
-import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/installed'
-import { linkPackages } from '#tests/support/running-clone'
-import { monthlyMeeting } from '#tests/support/site'
+import { commandLineOfSite } from '#tests/own-sites/support/command-line'
+import { linkPackages } from '#tests/own-sites/support/running-clone'
+import { awaitConfirmLink, awaitSeatMail } from '#tests/support/browser/guest'
+import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/sites/installed'
+import { monthlyMeeting } from '#tests/support/sites/site'
 
 /** Requests a seat, confirms it with the emailed link, and receives the invitation. */
 async function rsvp({ url }: InstalledSite): Promise<void> {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { tablesThatHold } from '#tests/support/dump'
-import { OwnSite } from '#tests/support/own-site'
-import { copySample } from '#tests/support/seeded-folder'
+import { tablesThatHold } from '#tests/support/database/dump'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { copySample } from '#tests/support/sites/seeded-folder'
 
 // Other tests rely on a copy of the seeded folder being as good as a site that has seeded itself.
 

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { currentBuildFolder } from '#lib/cli/serve/build'
-import { untilAnswers } from '#tests/support/answers'
-import { commandLineOfSite } from '#tests/support/command-line'
-import { runningClone } from '#tests/support/running-clone'
+import { commandLineOfSite } from '#tests/own-sites/support/command-line'
+import { runningClone } from '#tests/own-sites/support/running-clone'
+import { untilAnswers } from '#tests/support/sites/answers'
 
 // Runs `npm start` while a site is running, in a separate clone. Its builds are copies, which saves a minute each; real
 // builds are covered by the other tests of this folder.

@@ -3,9 +3,9 @@ import { chromium } from '@playwright/test'
 import type { Site } from '#tests/bench/site'
 import { enter, folder, shoot, type Wanted } from '#tests/pictures/shoot'
 import { takeStates } from '#tests/pictures/states'
-import { chromiumArgs } from '#tests/support/chromium'
-import { knowSite } from '#tests/support/known'
-import { addressesFor, type Looker } from '#tests/support/pages'
+import { chromiumArgs } from '#tests/support/browser/chromium'
+import { knowSite } from '#tests/support/sites/known'
+import { addressesFor, type Looker } from '#tests/support/sites/pages'
 
 const lookers: Looker[] = ['visitor', 'member', 'organizer']
 const widths = [390, 1440]

@@ -10,7 +10,7 @@ import { offersAndReport, whoIs } from '#tests/pictures/scenes'
 import { enter } from '#tests/pictures/shoot'
 import type { PictureSite } from '#tests/pictures/site'
 import { visit } from '#tests/pictures/state'
-import type { OwnSite } from '#tests/support/own-site'
+import type { OwnSite } from '#tests/support/sites/own-site'
 
 const folder = join(root, 'docs', 'pictures')
 const width = 1200

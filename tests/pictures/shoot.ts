@@ -2,8 +2,8 @@ import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 import { root } from '#lib/cli/command/data-folder'
 import { readerTimeZone } from '#tests/pictures/site'
-import { unreadable } from '#tests/support/looks'
-import type { Looker } from '#tests/support/pages'
+import { unreadable } from '#tests/support/browser/looks'
+import type { Looker } from '#tests/support/sites/pages'
 
 /** The folder for the screenshots. */
 export const folder = join(root, 'tests', '.results', 'pictures')

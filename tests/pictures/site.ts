@@ -1,8 +1,8 @@
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
 import { Refusal } from '#lib/cli/command/refusal'
 import { findLibfaketime } from '#tests/commands/testing/clock'
-import { Clock } from '#tests/support/evening/clock'
-import { OwnSite } from '#tests/support/own-site'
+import { Clock } from '#tests/support/sites/clock'
+import { OwnSite } from '#tests/support/sites/own-site'
 import { ensureProgram } from '../../lib/programs/install.mjs'
 
 /** Another zone than the sample's, so that "Your time" is shown. Here, its events are around noon. */

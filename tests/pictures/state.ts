@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
-import type { Looker } from '#tests/support/pages'
+import type { Looker } from '#tests/support/sites/pages'
 
 /** A state of a page: its viewers, how to reach it, and the widths of its pictures. */
 export type State = { name: string; by: Looker[]; go: (page: Page) => Promise<unknown>; widths?: number[] }

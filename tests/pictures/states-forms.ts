@@ -4,7 +4,7 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { long } from '#tests/pictures/scenes'
 import { refuse, type State, visit } from '#tests/pictures/state'
-import { freshAddress, monthlyMeeting } from '#tests/support/site'
+import { freshAddress, monthlyMeeting } from '#tests/support/sites/site'
 
 /** Refused and submitted forms, error pages, and dialogs. */
 export const formStates: State[] = [

@@ -2,8 +2,8 @@ import type { Client } from 'pg'
 import { paths } from '#lib/paths'
 import { aBoard, aMeeting } from '#tests/pictures/scenes'
 import { everybody, live, type State, visit } from '#tests/pictures/state'
-import { notedEvent } from '#tests/support/known'
-import { monthlyMeeting } from '#tests/support/site'
+import { notedEvent } from '#tests/support/sites/known'
+import { monthlyMeeting } from '#tests/support/sites/site'
 
 /** Pages in print, with forced colors, at the narrowest width for the header, and on a projector. */
 export async function mediaStates(db: Client): Promise<State[]> {

@@ -1,6 +1,6 @@
 import type { Client } from 'pg'
 import { paths } from '#lib/paths'
-import type { Looker } from '#tests/support/pages'
+import type { Looker } from '#tests/support/sites/pages'
 import { ahead, aMeeting, aPerson, aSeat, long } from './scenes.ts'
 import { refuse, type State, visit } from './state.ts'
 

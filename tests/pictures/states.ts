@@ -19,9 +19,9 @@ import { everybody, live, refuse, type State, usual, visit, wider } from '#tests
 import { formStates } from '#tests/pictures/states-forms'
 import { mediaStates } from '#tests/pictures/states-media'
 import { ownBoards } from '#tests/pictures/states-own'
-import { awaitConfirmLink } from '#tests/support/guest'
-import type { Looker } from '#tests/support/pages'
-import { freshAddress } from '#tests/support/site'
+import { awaitConfirmLink } from '#tests/support/browser/guest'
+import type { Looker } from '#tests/support/sites/pages'
+import { freshAddress } from '#tests/support/sites/site'
 import { organizeStates } from './states-organize.ts'
 
 /** Takes screenshots of pages that are full, refused, closed, canceled or unavailable. Returns the number of pictures. */

@@ -10,7 +10,7 @@ import { openRoom, type Room } from '#tests/pictures/room'
 import { enter } from '#tests/pictures/shoot'
 import type { PictureSite } from '#tests/pictures/site'
 import { visit } from '#tests/pictures/state'
-import { chromiumArgs } from '#tests/support/chromium'
+import { chromiumArgs } from '#tests/support/browser/chromium'
 
 const folder = join(root, '.github', 'readme')
 

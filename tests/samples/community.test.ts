@@ -4,9 +4,9 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { importFile } from '#lib/import/run/commands'
 import { createEmptySite } from '#lib/sample/empty-site'
-import { valued } from '#tests/support/factories'
-import { uploadOf } from '#tests/support/imports'
-import { sampleFolder } from '#tests/support/samples'
+import { sampleFolder } from '#tests/samples/samples'
+import { valued } from '#tests/support/community/factories'
+import { uploadOf } from '#tests/support/text/imports'
 
 const { folder, options } = sampleFolder('../seeds')
 

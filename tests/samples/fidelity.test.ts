@@ -8,8 +8,8 @@ import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
-import { sampleFolder } from '#tests/support/samples'
+import { sampleFolder } from '#tests/samples/samples'
+import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/text/fidelity'
 
 const { folder, options } = sampleFolder()
 

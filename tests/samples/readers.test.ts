@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { openPath } from '#lib/import/files/open-upload-or-path'
-import { readSource } from '#tests/support/imports'
-import { sampleFolder } from '#tests/support/samples'
+import { sampleFolder } from '#tests/samples/samples'
+import { readSource } from '#tests/support/text/imports'
 
 const [first, second] = [sampleFolder(), sampleFolder('../samples-more')]
 const read = async (path: string, { folder } = first) =>

@@ -1,5 +1,5 @@
 import { db } from '#lib/db/client'
-import { rowsOf } from '#tests/support/rows'
+import { rowsOf } from '#tests/support/database/rows'
 
 // One clock for this process and its database. It runs at normal speed, and can be set.
 

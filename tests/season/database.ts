@@ -5,7 +5,7 @@ import { migrate } from '#lib/db/migrate/migrate'
 import { readEnv, setEnv } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { installClock } from '#tests/season/clock'
-import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
+import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 /** Starts a PostgreSQL for the seasons of `npm run faults`, and lets this process use it. */
 export async function openSeasonDatabase(stops: Lifecycle, keep: boolean): Promise<void> {

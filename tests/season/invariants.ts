@@ -26,7 +26,7 @@ import {
   type StoredEvent,
   type World,
 } from '#tests/season/world'
-import { day, valued } from '#tests/support/factories'
+import { day, valued } from '#tests/support/community/factories'
 
 /**
  * Checks seats, emails, calendars and the series after a step.

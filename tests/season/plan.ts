@@ -17,7 +17,7 @@ import * as shownNames from '#tests/season/steps-shown-names'
 import * as stranger from '#tests/season/steps-stranger'
 import * as talks from '#tests/season/steps-talks'
 import * as time from '#tests/season/steps-time'
-import { typedText } from '#tests/support/typed-text'
+import { typedText } from '#tests/support/text/typed-text'
 
 // The order of steps. Evenly random ones would rarely fill a waitlist on the last day, or restore what was canceled, so a
 // season is made of episodes with random steps inside.

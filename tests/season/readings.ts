@@ -31,7 +31,7 @@ import type { Mail } from '#tests/season/inbox'
 import { type Standing, standingOf } from '#tests/season/standing'
 import { actorOf, organizerName, type User, visitorName } from '#tests/season/users'
 import { isQuiet, type Person, type StoredEvent, type World } from '#tests/season/world'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 // What people can read: the results of the queries that pages and routes call, exports, search, feeds and emails.
 

@@ -14,8 +14,8 @@ import { whereabouts } from '#tests/season/steps-organizer'
 import { absentName, newUser, organizerName, signIn, strangerName, type User, visitorName } from '#tests/season/users'
 import { wordsOfUser } from '#tests/season/words'
 import { guestNames, names, type Person, quietNames, type World } from '#tests/season/world'
-import { aMember, valued } from '#tests/support/factories'
-import { emptyTables } from '#tests/support/rows'
+import { aMember, valued } from '#tests/support/community/factories'
+import { emptyTables } from '#tests/support/database/rows'
 
 // A season: members, guests and an organizer use a series and a single event for some weeks, from the invitation to the
 // published notes. After each random step, the checks in check.ts must hold. It needs a database of its own, with the clock

@@ -11,7 +11,7 @@ import { isClosed, isJoinOpen, meetingOf, recordCheckIn, tookPart } from '#tests
 import type { UserScene } from '#tests/season/step'
 import { hasSeat, isAppointed, isLinkGood, type LinkUser, type User } from '#tests/season/users'
 import { isOver, labelOf, overAt } from '#tests/season/world'
-import { hour } from '#tests/support/factories'
+import { hour } from '#tests/support/community/factories'
 
 // How a browser that isn't signed in gets a seat on the board.
 

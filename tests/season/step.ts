@@ -5,7 +5,7 @@ import { setClock } from '#tests/season/clock'
 import { isJoinOpen } from '#tests/season/meetings'
 import { findUser, type User, type Who } from '#tests/season/users'
 import { isOver, labelOf, names, type Person, type StoredEvent, type World } from '#tests/season/world'
-import { runDueJobs } from '#tests/support/due-jobs'
+import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** Which event a step is about: one that is not over, or the one whose Join opened last. */
 type When = 'upcoming' | 'latest'

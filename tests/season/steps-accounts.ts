@@ -12,7 +12,7 @@ import { fillInForm } from '#tests/season/steps-guests'
 import { withOthersLink } from '#tests/season/steps-links'
 import { isGuest, signIn } from '#tests/season/users'
 import { guestNames, isQuiet, names } from '#tests/season/world'
-import { aMember } from '#tests/support/factories'
+import { aMember } from '#tests/support/community/factories'
 
 export const guestSignsIn = userStep(
   'The first guest on the board of EVENT signs in',

@@ -12,7 +12,7 @@ import { pick, type Scene, settle, step, userStep, weighted, which } from '#test
 import { setSubscription } from '#tests/season/steps-guests'
 import { hasActiveRsvp, laptopOf } from '#tests/season/users'
 import { isOver, labelOf, type Person, readEvents, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
-import { day } from '#tests/support/factories'
+import { day } from '#tests/support/community/factories'
 
 const rsvpsIn = (events: StoredEvent[]) => events.flatMap(({ rsvps }) => rsvps)
 

@@ -10,7 +10,7 @@ import { getTag } from '#lib/resources/tags/tags'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
 import { addLine } from '#tests/season/steps-notes'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 function ensure(holds: boolean, otherwise: string): void {
   if (!holds) throw new Breach('Library', otherwise)

@@ -12,7 +12,7 @@ import { userStep } from '#tests/season/step'
 import { edit, filledIn } from '#tests/season/steps-organizer'
 import { hasActiveRsvp } from '#tests/season/users'
 import { addDays, labelOf, names, periodOf, type StoredEvent } from '#tests/season/world'
-import { day, valued } from '#tests/support/factories'
+import { day, valued } from '#tests/support/community/factories'
 
 // What the organizer does around a meeting.
 

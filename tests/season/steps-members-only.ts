@@ -7,8 +7,8 @@ import { ok } from '#lib/result'
 import { saveAccessSettings } from '#lib/site/store'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { closeSite } from '#tests/support/members-only'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { closeSite } from '#tests/support/community/members-only'
 
 const outsider = 'outsider@elsewhere.example.org'
 

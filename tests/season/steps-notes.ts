@@ -14,9 +14,9 @@ import { lastToken } from '#tests/season/steps-guests'
 import { actorOf } from '#tests/season/users'
 import { newWord, plant, wordsIn } from '#tests/season/words'
 import { guestNames, names } from '#tests/season/world'
-import { valued } from '#tests/support/factories'
-import { uploadOf } from '#tests/support/imports'
-import { switchLanguage } from '#tests/support/switch-language'
+import { valued } from '#tests/support/community/factories'
+import { uploadOf } from '#tests/support/text/imports'
+import { switchLanguage } from '#tests/support/translation/switch-language'
 
 /** Opens the editor, adds a line that ends in a new word, and saves. */
 export async function addLine({ world, user, event }: UserScene, save: typeof saveNotes, beginning = '') {

@@ -34,7 +34,7 @@ import { recordAcceptedTopics } from '#tests/season/meetings'
 import { type Scene, step, userStep, weighted } from '#tests/season/step'
 import { signIn } from '#tests/season/users'
 import { addDays, isOver, periodOf, places, rsvpOf } from '#tests/season/world'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 /** What an organizer enters if a format needs it. */
 export const whereabouts = { place: places[0], joinUrl: 'https://example.org/meeting-1', joinDetails: 'passcode-1' }

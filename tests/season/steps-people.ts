@@ -7,7 +7,7 @@ import { createSite } from '#lib/site/store'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
 import { signIn } from '#tests/season/users'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/community/factories'
 
 const consent = fc.constantFrom('agreed', 'ask')
 const texts = { source: 'A chat', message: 'Would you like invitations?' }

@@ -17,7 +17,7 @@ import { lastToken } from '#tests/season/steps-guests'
 import { filledIn } from '#tests/season/steps-organizer'
 import { hasActiveRsvp, laptopOf } from '#tests/season/users'
 import type { Person, StoredEvent, World } from '#tests/season/world'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 /** Presses “Save me a seat every time” for the first guest whose link offers it. Returns the token of their Undo. */
 async function bookByLink({ world, user, event }: UserScene): Promise<{ person: Person; undo: string } | null> {

@@ -5,7 +5,7 @@ import { workers } from '#lib/wire'
 import { hasStarted, isJoinOpen } from '#tests/season/meetings'
 import { advance, settle, step } from '#tests/season/step'
 import { isOver, type World } from '#tests/season/world'
-import { hour } from '#tests/support/factories'
+import { hour } from '#tests/support/community/factories'
 
 /** Starts the worker, with the tasks that it runs by the clock. */
 async function catchUp(world: World): Promise<void> {

@@ -72,7 +72,7 @@ export class Debian {
       '/etc/caddy/Caddyfile',
       `{\n\tlocal_certs\n\tskip_install_trust\n}\n${system.read('/etc/caddy/Caddyfile')}\nother.example.org {\n\trespond "Another site"\n}\n`,
     )
-    system.write('/opt/smtp/smtp.mts', readFileSync('tests/support/smtp.ts', 'utf8'))
+    system.write('/opt/smtp/smtp.mts', readFileSync('tests/support/mail/smtp.ts', 'utf8'))
     system.write(
       '/opt/smtp/run.mjs',
       `import { appendFileSync } from 'node:fs'

@@ -6,9 +6,9 @@ import { expect, onTestFinished, test } from 'vitest'
 import { copyFiles } from '#tests/bench/clone'
 import { Debian, onHost, smtpPassword } from '#tests/server/debian'
 import { commandsOnServer, runCommandsOnLaptop } from '#tests/server/documented-commands'
-import { pack } from '#tests/support/installed'
-import { OwnSite } from '#tests/support/own-site'
-import { awaitMail, linkTo, signInByApi } from '#tests/support/site'
+import { pack } from '#tests/support/sites/installed'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { awaitMail, linkTo, signInByApi } from '#tests/support/sites/site'
 
 // tests/.results/server.log has each command with its output.
 

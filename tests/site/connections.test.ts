@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { aMeeting } from '#tests/support/dump'
-import { askRaw, speakRaw } from '#tests/support/raw'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { aMeeting } from '#tests/support/database/dump'
+import { askRaw, speakRaw } from '#tests/support/network/raw'
 import { actionIds } from '#tests/support/roles/ask'
-import { siteUrl } from '#tests/support/shared-site'
 
 // Requests must not block their connection for later ones.
 

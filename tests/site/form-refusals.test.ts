@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { siteUrl } from '#tests/support/shared-site'
+import { siteUrl } from '#tests/site/support/shared-site'
 
 const form = 'application/x-www-form-urlencoded'
 

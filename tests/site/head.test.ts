@@ -1,8 +1,8 @@
 import type { APIRequestContext } from '@playwright/test'
 import { DomUtils, parseDocument } from 'htmlparser2'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { aMeeting } from '#tests/support/dump'
-import { newProgram } from '#tests/support/shared-site'
+import { newProgram } from '#tests/site/support/shared-site'
+import { aMeeting } from '#tests/support/database/dump'
 
 // Crawlers and link previews run no scripts, so these tests read the HTML as it is sent.
 

@@ -1,11 +1,11 @@
 import type { APIRequestContext } from '@playwright/test'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { knowSite } from '#tests/support/known'
-import { OwnSite } from '#tests/support/own-site'
-import { askRaw } from '#tests/support/raw'
-import { newProgram, siteUrl } from '#tests/support/shared-site'
-import { signInByApi } from '#tests/support/site'
-import { startSmtp } from '#tests/support/smtp'
+import { newProgram, siteUrl } from '#tests/site/support/shared-site'
+import { startSmtp } from '#tests/support/mail/smtp'
+import { askRaw } from '#tests/support/network/raw'
+import { knowSite } from '#tests/support/sites/known'
+import { OwnSite } from '#tests/support/sites/own-site'
+import { signInByApi } from '#tests/support/sites/site'
 
 let request: APIRequestContext
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 import { type IncomingHttpHeaders, request as send } from 'node:http'
 import { expect, test } from 'vitest'
 import { newId } from '#lib/ids'
+import { newProgram, siteUrl } from '#tests/site/support/shared-site'
 import { actionIds, pageBeside } from '#tests/support/roles/ask'
 import type { World } from '#tests/support/roles/world'
-import { newProgram, siteUrl } from '#tests/support/shared-site'
-import { freshAddress, signInByApi, signInByMail } from '#tests/support/site'
+import { freshAddress, signInByApi, signInByMail } from '#tests/support/sites/site'
 
 // Unusual requests as data: each method, each kind of URL, each kind of body. No response may be a 5xx, and refusals under
 // /api must be problem+json.

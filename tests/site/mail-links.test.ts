@@ -2,14 +2,14 @@ import { type APIRequestContext, chromium, type Page } from '@playwright/test'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { mailTemplates } from '#lib/wire'
-import { chromiumArgs, findChromium } from '#tests/support/chromium'
-import { aMeeting, fingerprint, siteDatabase } from '#tests/support/dump'
-import { everyMail, sendMail } from '#tests/support/every-mail'
-import { awaitConfirmMail, awaitSeatMail } from '#tests/support/guest'
-import { httpLog, secretsIn } from '#tests/support/log'
+import { newProgram, siteUrl } from '#tests/site/support/shared-site'
+import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
+import { awaitConfirmMail, awaitSeatMail } from '#tests/support/browser/guest'
+import { aMeeting, fingerprint, siteDatabase } from '#tests/support/database/dump'
+import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { leaveSite, makeWorld, reachSite, settled } from '#tests/support/roles/world'
-import { newProgram, siteUrl } from '#tests/support/shared-site'
-import { awaitMail, freshAddress, linksOf, linkTo, mailsTo, type SentMail } from '#tests/support/site'
+import { httpLog, secretsIn } from '#tests/support/sites/log'
+import { awaitMail, freshAddress, linksOf, linkTo, mailsTo, type SentMail } from '#tests/support/sites/site'
 
 // Compares the whole database, so nothing else may use the site in the meantime: the files of this folder run in sequence.
 
@@ -78,7 +78,7 @@ async function openPage(page: Page, address: string): Promise<number> {
 }
 
 test('changes nothing when a scanner opens every link of every kind of email, also with scripts', async () => {
-  expect(Object.keys(everyMail).toSorted(), 'add new kinds to tests/support/every-mail.ts').toEqual(
+  expect(Object.keys(everyMail).toSorted(), 'add new kinds to tests/support/mail/every-mail.ts').toEqual(
     Object.keys(mailTemplates).toSorted(),
   )
   const site = await reachSite(siteUrl)

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type SecondProcess, startSecondProcess } from '#tests/site/support/second-process'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { readFrames } from '#tests/support/network/sse'
 import { actionRows } from '#tests/support/roles/actions'
 import { act, actionIds, ask, pageBeside } from '#tests/support/roles/ask'
 import { openToStrangers } from '#tests/support/roles/open-to-strangers'
 import { pageRows } from '#tests/support/roles/pages'
 import { routeRows } from '#tests/support/roles/routes'
 import { leaveSite, makeWorld, reachSite, type Site, settled, type World } from '#tests/support/roles/world'
-import { type SecondProcess, startSecondProcess } from '#tests/support/second-process'
-import { siteUrl } from '#tests/support/shared-site'
-import { readFrames } from '#tests/support/sse'
 
 // Closes the shared site, and tries every page, route and server action as a stranger and with a seat's cookie. The tables
 // in tests/support/roles/ have them all: tests/unit/roles/tables.test.ts compares them with the source.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { siteUrl } from '#tests/support/shared-site'
-import { freshAddress } from '#tests/support/site'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { freshAddress } from '#tests/support/sites/site'
 
 test('a browser that keeps no cookies hears that signing in needs them', async () => {
   const form = new URLSearchParams({ email: freshAddress('no-cookies') })

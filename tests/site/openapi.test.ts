@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { siteDatabase } from '#tests/support/dump'
-import { httpLog, secretsIn } from '#tests/support/log'
-import { chanceOf } from '#tests/support/openapi/chance'
-import { checkedBy } from '#tests/support/openapi/check-answer'
-import { type Asked, badRequest, exampleRequests, goodRequest } from '#tests/support/openapi/derive'
-import { type Document, type Operation, operationsOf } from '#tests/support/openapi/document'
-import { send } from '#tests/support/openapi/send'
+import { chanceOf } from '#tests/site/openapi/chance'
+import { checkedBy } from '#tests/site/openapi/check-answer'
+import { type Asked, badRequest, exampleRequests, goodRequest } from '#tests/site/openapi/derive'
+import { send } from '#tests/site/openapi/send'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { siteDatabase } from '#tests/support/database/dump'
+import { type Document, type Operation, operationsOf } from '#tests/support/network/openapi-document'
 import { insert, leaveSite, makeWorld, reachSite, type Site } from '#tests/support/roles/world'
-import { siteUrl } from '#tests/support/shared-site'
+import { httpLog, secretsIn } from '#tests/support/sites/log'
 
 // The test knows the API only from its document: it derives valid and invalid input from the schemas.
 

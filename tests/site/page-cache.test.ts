@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { pageTtlMs } from '#lib/http/cache/page-cache'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { type SecondProcess, startSecondProcess } from '#tests/site/support/second-process'
+import { siteUrl } from '#tests/site/support/shared-site'
 import { insert, joinedAsGuest, leaveSite, meeting, reachSite, type Site, signedIn } from '#tests/support/roles/world'
-import { type SecondProcess, startSecondProcess } from '#tests/support/second-process'
-import { siteUrl } from '#tests/support/shared-site'
 
 let site: Site
 let second: SecondProcess

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { siteUrl } from '#tests/site/support/shared-site'
 import { insert, leaveSite, meeting, reachSite, type Site } from '#tests/support/roles/world'
-import { siteUrl } from '#tests/support/shared-site'
 
 let site: Site
 

@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { lookAt, type Setting, setScene } from '#tests/site/support/scene'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { isRead } from '#tests/site/support/telling'
 import { actionRows } from '#tests/support/roles/actions'
 import { act, actionIds, ask, builtAddresses, pageBeside } from '#tests/support/roles/ask'
 import { commandRows, type Stage } from '#tests/support/roles/commands'
 import { pageRows } from '#tests/support/roles/pages'
 import { cell, edgesOf, isDone, type Role, roles } from '#tests/support/roles/roles'
 import { routeRows } from '#tests/support/roles/routes'
-import { lookAt, type Setting, setScene } from '#tests/support/roles/scene'
-import { isRead } from '#tests/support/roles/telling'
 import { leaveSite, makeWorld, reachSite, type Site, settled, type World } from '#tests/support/roles/world'
-import { siteUrl } from '#tests/support/shared-site'
 
 // Calls every server action, board command and route that programs send to, as the roles between which the result changes
 // (tests/support/roles/). What people and programs read is in secrets.test.ts. The decisions are also tested without a

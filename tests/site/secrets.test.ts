@@ -2,9 +2,11 @@ import { randomUUID } from 'node:crypto'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { paths } from '#lib/paths'
+import { anUpcomingDraft, aPastDraft, type SecretDraft, searchWord } from '#tests/site/support/secret-drafts'
+import { siteUrl } from '#tests/site/support/shared-site'
+import { type Answer, answersFrom, readable, telling } from '#tests/site/support/telling'
+import { readFrames } from '#tests/support/network/sse'
 import { cell, type Role, roles } from '#tests/support/roles/roles'
-import { anUpcomingDraft, aPastDraft, type SecretDraft, searchWord } from '#tests/support/roles/secret-drafts'
-import { type Answer, answersFrom, readable, telling } from '#tests/support/roles/telling'
 import {
   insert,
   joinedAsGuest,
@@ -16,8 +18,6 @@ import {
   settled,
   type World,
 } from '#tests/support/roles/world'
-import { siteUrl } from '#tests/support/shared-site'
-import { readFrames } from '#tests/support/sse'
 
 // What only some people may see: how to join an event online and its door code, the email addresses of its guests, what its
 // board hides, and drafts. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and

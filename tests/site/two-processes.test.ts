@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { newId } from '#lib/ids'
-import { aMeeting } from '#tests/support/dump'
-import { startSecondProcess } from '#tests/support/second-process'
-import { newProgram, siteUrl } from '#tests/support/shared-site'
-import { signInByApi } from '#tests/support/site'
-import { readFrames } from '#tests/support/sse'
+import { startSecondProcess } from '#tests/site/support/second-process'
+import { newProgram, siteUrl } from '#tests/site/support/shared-site'
+import { aMeeting } from '#tests/support/database/dump'
+import { readFrames } from '#tests/support/network/sse'
+import { signInByApi } from '#tests/support/sites/site'
 
 type View = { version: number; topics: { id: string; votes?: number }[]; me: { votesLeft: number } | null }
 

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path'
-import { importsOf, lazyImportsOf, type Source } from '#tests/support/architecture-files'
+import { importsOf, lazyImportsOf, type Source } from '#tests/architecture/files'
 
 // Which unit files a change can break. Vitest's `--changed` follows only imports, so it would miss the tests that read
 // the source or the docs from disk.

@@ -3,7 +3,7 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { runTool } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
 import { installWithApt, mayInstall } from '#tests/commands/testing/debian'
-import { findChromium } from '#tests/support/chromium'
+import { findChromium } from '#tests/support/browser/chromium'
 
 const TIMEOUT_MS = 4 * 60_000
 

@@ -1,6 +1,6 @@
+import type { Source } from '#tests/architecture/files'
 import { affectedBy, findUsedByAll } from '#tests/commands/testing/affected'
-import type { Source } from '#tests/support/architecture-files'
-import { hasMark } from '#tests/support/tiers'
+import { hasMark } from '#tests/support/runner/tiers'
 
 /** What `npm run check` does. `changed` is null if it checks all types and lints all files. */
 export type CheckPlan = { changed: string[] | null; unitFiles: string[]; intro: string; leftOut: string[] }

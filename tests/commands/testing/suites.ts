@@ -74,7 +74,7 @@ export async function vitest(
     `--reporter=${later ? 'minimal' : 'default'}`,
     '--reporter=json',
     `--outputFile.json=${file}`,
-    '--reporter=./tests/support/file-order.ts',
+    '--reporter=./tests/support/runner/file-order.ts',
   ]
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
   const { code, output } = await runTool('vitest', args, {

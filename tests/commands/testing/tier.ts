@@ -7,7 +7,7 @@ import { inOrderEnv, runFiles } from '#tests/commands/testing/files'
 import { slowest } from '#tests/commands/testing/results'
 import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
-import type { Tier } from '#tests/support/tiers'
+import type { Tier } from '#tests/support/runner/tiers'
 
 /** The suites of a run. Those that need the production build wait for it. */
 type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { fileOf, type Result } from '#tests/commands/testing/results'
-import { hasMark, tierOf } from '#tests/support/tiers'
+import { hasMark, tierOf } from '#tests/support/runner/tiers'
 
 /** From this many seconds, a file belongs to the slow tier. */
 const limits = { 'tests/unit/': 4, 'tests/integration/': 2, 'tests/e2e/': 60 }

@@ -3,7 +3,7 @@ import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/sta
 import { BOARD_LIMITS, boardSizeOf, participantLimitsOf } from '#lib/board/rules/limits'
 import type { LogLine } from '#tests/faults/history'
 import type { Person } from '#tests/faults/people'
-import { withEmptyTexts } from '#tests/support/logged-events'
+import { withEmptyTexts } from '#tests/support/board/logged-events'
 
 /** A person who joined as a guest and later signed in. */
 type Both = Pick<Person, 'guestId' | 'personId'>

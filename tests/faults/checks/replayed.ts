@@ -1,6 +1,6 @@
 import type { Board } from '#lib/board/model/state'
 import { clientsHoldTheView } from '#tests/faults/checks/held'
-import { type LogRow, replay, withoutWords } from '#tests/support/replay'
+import { type LogRow, replay, withoutWords } from '#tests/support/board/replay'
 
 /** Replaying the log gives the board in the database, apart from names and texts. */
 export function logIsTheTables(start: Board, log: readonly LogRow[], tables: Board): string[] {

@@ -5,7 +5,7 @@ import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAt
 import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
-import { withEmptyTexts } from '#tests/support/logged-events'
+import { withEmptyTexts } from '#tests/support/board/logged-events'
 
 /**
  * Replays the log and checks the tables at every version: a topic runs at one table, once; a timer opens one thumb vote,

@@ -3,11 +3,11 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { setRole } from '#lib/people/commands'
 import { getAuditLog } from '#lib/site/audit-log'
-import { importsOf, readSources } from '#tests/support/architecture-files'
-import { placeOf } from '#tests/support/architecture-imports'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { type Case, organizeCommands } from '#tests/support/organize-commands'
-import { allowLog } from '#tests/support/strict-log'
+import { importsOf, readSources } from '#tests/architecture/files'
+import { placeOf } from '#tests/architecture/imports'
+import { type Case, organizeCommands } from '#tests/integration/support/organize-commands'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a webhook did not take a message')
 

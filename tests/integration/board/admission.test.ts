@@ -4,7 +4,7 @@ import { getBoard, getSlugByJoinCode } from '#lib/board/queries'
 import { admissionCode } from '#lib/board/write/admission-code'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aBoard, accepted, aMember, codeOf, run, stranger } from '#tests/support/board'
+import { aBoard, accepted, aMember, codeOf, run, stranger } from '#tests/integration/support/board'
 
 const visitor = { kind: 'visitor' } as const
 const join = (boardId: string, code?: string) =>

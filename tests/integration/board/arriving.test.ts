@@ -5,7 +5,18 @@ import type { BoardRequest } from '#lib/board/write/board-change-request'
 import { runCommandBatch } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aBoard, aCommand, accepted, aGuest, aMember, codeOf, joins, run, stranger, watch } from '#tests/support/board'
+import {
+  aBoard,
+  aCommand,
+  accepted,
+  aGuest,
+  aMember,
+  codeOf,
+  joins,
+  run,
+  stranger,
+  watch,
+} from '#tests/integration/support/board'
 
 const secret = { type: 'propose', title: 'What nobody dares to say', anonymous: true } as const
 const versionOf = async (boardId: string) => (await db().board.findUniqueOrThrow({ where: { id: boardId } })).version

@@ -6,9 +6,9 @@ import { getEvent, getMeetingUrl } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getBoardExportFile } from '#lib/export/queries'
 import { exportFormats } from '#lib/export/schema'
-import { accepted, aGuest, aTopic, stranger, watch } from '#tests/support/board'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { claimOf } from '#tests/support/life'
+import { accepted, aGuest, aTopic, stranger, watch } from '#tests/integration/support/board'
+import { claimOf } from '#tests/integration/support/life'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 const joinUrl = 'https://example.org/secret-room'
 

@@ -8,9 +8,9 @@ import { countUnthankedGuests } from '#lib/events/feedback/store'
 import { checkInByMeetingLink, seatPathOf } from '#lib/events/meeting-links/meeting-links'
 import { blockPerson } from '#lib/events/organize/commands-block-person'
 import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { accepted, aGuest, aTopic, run } from '#tests/support/board'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, fromNow, hour, valued } from '#tests/support/factories'
+import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const minute = 60_000
 

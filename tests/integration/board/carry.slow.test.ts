@@ -7,7 +7,18 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, joins, run, stranger } from '#tests/support/board'
+import {
+  aBoard,
+  aCommand,
+  accepted,
+  aGuest,
+  aMember,
+  aTopic,
+  codeOf,
+  joins,
+  run,
+  stranger,
+} from '#tests/integration/support/board'
 
 /** Moves a board's meeting to a day relative to today. Each run uses its own years. */
 async function on(boardId: string, days: number): Promise<string> {

@@ -4,8 +4,8 @@ import { getPrivacy, setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
 import { type BoardDefaults, defaultBoard } from '#lib/site/schema-board-defaults'
-import { aBoard, accepted, aMember, run, stranger } from '#tests/support/board'
-import { anEvent, day, fromNow } from '#tests/support/factories'
+import { aBoard, accepted, aMember, run, stranger } from '#tests/integration/support/board'
+import { anEvent, day, fromNow } from '#tests/support/community/factories'
 
 /** Each value differs from the built-in default. */
 const ours: BoardDefaults = {

@@ -5,7 +5,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { getEventRatings } from '#lib/notes/feedback/feedback'
-import { aBoard, accepted, aMember, aTopic, codeOf, run } from '#tests/support/board'
+import { aBoard, accepted, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
 
 /** A closed board with two remaining topics and the participants Ana, Bo and Cy. */
 async function closedBoard() {

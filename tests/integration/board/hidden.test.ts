@@ -10,8 +10,19 @@ import { newId } from '#lib/ids'
 import { saveNotes } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
 import { getNotesForEditor } from '#lib/notes/queries'
-import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
-import { replay, withoutWords } from '#tests/support/replay'
+import {
+  aBoard,
+  aCommand,
+  accepted,
+  aGuest,
+  aMember,
+  aTopic,
+  codeOf,
+  run,
+  stranger,
+  watch,
+} from '#tests/integration/support/board'
+import { replay, withoutWords } from '#tests/support/board/replay'
 
 const organizer = async (): Promise<{ actor: Actor; claim: Awaited<ReturnType<typeof aMember>>['claim'] }> => {
   const { personId, claim } = await aMember('Olga', 'organizer')

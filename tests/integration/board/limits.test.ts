@@ -17,7 +17,7 @@ import {
   run,
   stranger,
   watch,
-} from '#tests/support/board'
+} from '#tests/integration/support/board'
 
 it('closes a board that was left in discussion for a month, with a plausible time for the topic', async () => {
   const { boardId, moderator, topicId } = await aDiscussion()

@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { db } from '#lib/db/client'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
-import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
+import { aBoard, accepted, aMember, aTopic, run } from '#tests/integration/support/board'
 
 const actorOf = (id: string, role: 'member' | 'organizer'): Actor => ({
   ...{ kind: 'member', id, role, name: 'Olga', email: 'olga@example.org', timeZone: null, sessionId: 's' },

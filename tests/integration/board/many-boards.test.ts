@@ -3,9 +3,9 @@ import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { aBoard, accepted, run } from '#tests/support/board'
-import { aMember, valued } from '#tests/support/factories'
-import { boardsAtOnce } from '#tests/support/statements'
+import { aBoard, accepted, run } from '#tests/integration/support/board'
+import { boardsAtOnce } from '#tests/integration/support/statements'
+import { aMember, valued } from '#tests/support/community/factories'
 
 /** A member with topics on six boards, and an organizer. */
 async function aRegular() {

@@ -7,8 +7,8 @@ import { db, transaction } from '#lib/db/client'
 import { applyChanges } from '#lib/events/changes/commands'
 import { editableColumnsOf } from '#lib/events/rules-event-row'
 import { savePersonNameAndTimeZone } from '#lib/people/person/store'
-import { aBoard, accepted, aMember, run, stranger, watch } from '#tests/support/board'
-import { aHub } from '#tests/support/hub'
+import { aHub } from '#tests/integration/board/hub'
+import { aBoard, accepted, aMember, run, stranger, watch } from '#tests/integration/support/board'
 
 it("tells open boards immediately when the event's end or title changes", async () => {
   const boardId = await aBoard()

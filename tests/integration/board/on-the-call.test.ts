@@ -4,8 +4,8 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { accepted, aGuest, aMember, joins, run, stranger } from '#tests/support/board'
-import { anEvent, fromNow, hour } from '#tests/support/factories'
+import { accepted, aGuest, aMember, joins, run, stranger } from '#tests/integration/support/board'
+import { anEvent, fromNow, hour } from '#tests/support/community/factories'
 
 /** Voting at a hybrid event. Noor came by her link to the call, and Ana through the door. */
 async function aHybridVote(change: object = {}) {

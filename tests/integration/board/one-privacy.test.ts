@@ -14,10 +14,10 @@ import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { seedEmptySite } from '#lib/sample/seed'
-import { accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
-import { actorOf } from '#tests/support/closed-meeting'
-import { anEvent, day, fromNow, hour } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/integration/support/board'
+import { actorOf } from '#tests/integration/support/closed-meeting'
+import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 // @essential because it tests who may see the names on a private board.
 

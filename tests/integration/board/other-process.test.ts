@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { getBoard } from '#lib/board/queries'
 import type { BoardView } from '#lib/board/view/view'
 import { db } from '#lib/db/client'
-import { aBoard, accepted, aGuest, aTopic, run, type Seen, stranger, watch } from '#tests/support/board'
+import { aBoard, accepted, aGuest, aTopic, run, type Seen, stranger, watch } from '#tests/integration/support/board'
 
 // Clients that come from another process may know a later version than this one has heard of, or has sent to its
 // readers. A board is the same whether it is cached or read from the database.

@@ -5,7 +5,17 @@ import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger } from '#tests/support/board'
+import {
+  aBoard,
+  aCommand,
+  accepted,
+  aGuest,
+  aMember,
+  aTopic,
+  codeOf,
+  run,
+  stranger,
+} from '#tests/integration/support/board'
 
 const votesOf = (boardId: string) => db().vote.findMany({ where: { boardId }, orderBy: { topicId: 'asc' } })
 const meOf = async (claim: Claim, boardId: string) => accepted(await getBoard(claim, boardId)).me

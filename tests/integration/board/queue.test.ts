@@ -8,6 +8,7 @@ import { BoardQueues, boardQueues } from '#lib/board/write/command-queue'
 import { runCommandBatch } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { nextScheduledCommand } from '#tests/integration/board/timers'
 import {
   aBoard,
   aCommand,
@@ -20,10 +21,9 @@ import {
   codeOf,
   run,
   stranger,
-} from '#tests/support/board'
-import { whilePagesWait } from '#tests/support/full-pool'
-import { replay, withoutWords } from '#tests/support/replay'
-import { nextScheduledCommand } from '#tests/support/timers'
+} from '#tests/integration/support/board'
+import { whilePagesWait } from '#tests/integration/support/full-pool'
+import { replay, withoutWords } from '#tests/support/board/replay'
 
 // @essential because no one may get past the vote limit.
 

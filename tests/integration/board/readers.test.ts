@@ -6,8 +6,8 @@ import { Presence } from '#lib/board/write/presence-tracker'
 import { db, transaction } from '#lib/db/client'
 import { listen, notify } from '#lib/realtime/notify-and-listen'
 import { closeStreams } from '#lib/realtime/open-stream-registry'
-import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/support/board'
-import { waitingForLocks } from '#tests/support/statements'
+import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/integration/support/board'
+import { waitingForLocks } from '#tests/integration/support/statements'
 
 const versionOf = async (boardId: string) => accepted(await getBoard(stranger, boardId)).version
 

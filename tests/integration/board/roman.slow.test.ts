@@ -6,8 +6,17 @@ import { readBoard } from '#lib/board/store/read'
 import { BoardQueues } from '#lib/board/write/command-queue'
 import { scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
-import { accepted, aDiscussion, aGuest, aTopic, codeOf, endTimebox, run, stranger } from '#tests/support/board'
-import { nextScheduledCommand } from '#tests/support/timers'
+import { nextScheduledCommand } from '#tests/integration/board/timers'
+import {
+  accepted,
+  aDiscussion,
+  aGuest,
+  aTopic,
+  codeOf,
+  endTimebox,
+  run,
+  stranger,
+} from '#tests/integration/support/board'
 
 const boardOf = async (boardId: string): Promise<Board> => {
   const found = await readBoard(db(), boardId)

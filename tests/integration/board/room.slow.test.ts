@@ -3,7 +3,7 @@ import { Hub } from '#lib/board/live/hub'
 import { getBoard } from '#lib/board/queries'
 import { Presence } from '#lib/board/write/presence-tracker'
 import { db } from '#lib/db/client'
-import { aBoard, accepted, aGuest, aMember, run, stranger, watch } from '#tests/support/board'
+import { aBoard, accepted, aGuest, aMember, run, stranger, watch } from '#tests/integration/support/board'
 
 const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 60_000)
 

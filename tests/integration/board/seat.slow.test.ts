@@ -21,9 +21,9 @@ import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { aCommand, accepted, aTopic, codeOf, run, watch } from '#tests/support/board'
-import { aMember, anEvent, day, fromNow, hour } from '#tests/support/factories'
-import { statementsOf } from '#tests/support/statements'
+import { aCommand, accepted, aTopic, codeOf, run, watch } from '#tests/integration/support/board'
+import { statementsOf } from '#tests/integration/support/statements'
+import { aMember, anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 import { POST as postParticipant } from '../../../app/api/boards/[boardId]/participants/route.ts'
 
 /** A browser on one board, which keeps its cookies. */

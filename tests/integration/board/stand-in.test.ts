@@ -5,7 +5,7 @@ import { getBoard } from '#lib/board/queries'
 import { readModeratorAwayMs } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aBoard, accepted, aMember, codeOf, run, watch } from '#tests/support/board'
+import { aBoard, accepted, aMember, codeOf, run, watch } from '#tests/integration/support/board'
 
 /** A board whose meeting started ten minutes ago, and Eve, who has an RSVP. */
 async function meeting() {

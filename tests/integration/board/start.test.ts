@@ -3,9 +3,9 @@ import { getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { viewBoard } from '#lib/board/view/view'
 import { db } from '#lib/db/client'
-import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/support/board'
-import { fromNow, hour } from '#tests/support/factories'
-import { aHub } from '#tests/support/hub'
+import { aHub } from '#tests/integration/board/hub'
+import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/integration/support/board'
+import { fromNow, hour } from '#tests/support/community/factories'
 
 /** A board with one early vote, whose event is still to come. */
 async function withEarlyVote() {

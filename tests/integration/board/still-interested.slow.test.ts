@@ -6,10 +6,10 @@ import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
-import { aBoard, aCommand, accepted, aMember, joins, run } from '#tests/support/board'
-import { anEvent, aRequest, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { aBoard, aCommand, accepted, aMember, joins, run } from '#tests/integration/support/board'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { anEvent, aRequest, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 
 /** Ana proposed "Tea" and, anonymously, "Naps" at a meeting that did not discuss them. She comes to the next one. */
 async function anaComes() {

@@ -23,8 +23,8 @@ import {
   stranger,
   type Watching,
   watch,
-} from '#tests/support/board'
-import { anEvent, aMember as anOrganizer } from '#tests/support/factories'
+} from '#tests/integration/support/board'
+import { anEvent, aMember as anOrganizer } from '#tests/support/community/factories'
 
 const reaches = (version: number) => (frame: Seen) =>
   (frame.event === 'patch' && Number(frame.data.to) >= version) ||

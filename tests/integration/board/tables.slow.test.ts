@@ -19,11 +19,22 @@ import { readBoardNotes } from '#lib/notes/store'
 import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
 import { topicBodyOf } from '#lib/notes/topics/view-outline'
 import { seedEmptySite } from '#lib/sample/seed'
-import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
-import { exported } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { valued } from '#tests/support/factories'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import {
+  aBoard,
+  aCommand,
+  accepted,
+  aGuest,
+  aMember,
+  aTopic,
+  codeOf,
+  run,
+  stranger,
+  watch,
+} from '#tests/integration/support/board'
+import { exported } from '#tests/integration/support/community'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 
 /** Two tables in the discussion: Ana is at the first, with Mo who has chosen none. Bo, Cy and Di are at the second. */
 async function aSplitRoom(seconds = 300) {

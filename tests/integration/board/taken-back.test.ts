@@ -10,12 +10,12 @@ import { migrationNames, readMigrationSql } from '#lib/db/migrate/read-migration
 import { getTopic } from '#lib/notes/topics/queries'
 import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { searchSite } from '#lib/search/queries'
-import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
-import { databaseUrl } from '#tests/support/database'
-import { day, fromNow } from '#tests/support/factories'
-import { notesOn } from '#tests/support/mentions'
-import { replay, withoutWords } from '#tests/support/replay'
-import { rowsOf } from '#tests/support/rows'
+import { aBoard, accepted, aMember, aTopic, run } from '#tests/integration/support/board'
+import { notesOn } from '#tests/integration/support/mentions'
+import { replay, withoutWords } from '#tests/support/board/replay'
+import { day, fromNow } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 
 const title = takenBackTitle()
 

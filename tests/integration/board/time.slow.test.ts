@@ -9,9 +9,9 @@ import { BoardQueues } from '#lib/board/write/command-queue'
 import { presenceTracker } from '#lib/board/write/presence-tracker'
 import { scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
-import { accepted, aDiscussion, aGuest, codeOf, endTimebox, run, stranger } from '#tests/support/board'
-import { forgetClockMeasurement } from '#tests/support/server-clock'
-import { nextScheduledCommand } from '#tests/support/timers'
+import { forgetClockMeasurement } from '#tests/integration/board/server-clock'
+import { nextScheduledCommand } from '#tests/integration/board/timers'
+import { accepted, aDiscussion, aGuest, codeOf, endTimebox, run, stranger } from '#tests/integration/support/board'
 
 const boardOf = async (boardId: string): Promise<Board> => {
   const found = await readBoard(db(), boardId)

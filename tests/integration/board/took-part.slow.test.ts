@@ -9,9 +9,9 @@ import { countAttendance } from '#lib/events/attendance/store'
 import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/support/board'
-import { actorOf } from '#tests/support/closed-meeting'
-import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/integration/support/board'
+import { actorOf } from '#tests/integration/support/closed-meeting'
+import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 
 const secret = 'Half of my team has to go'
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
-import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/support/board'
+import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
 
 // Undo data is read back from the database, where other things may have changed.
 

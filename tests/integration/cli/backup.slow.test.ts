@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { databaseUrl } from '#tests/support/database'
-import { aMember } from '#tests/support/factories'
-import { emptyDatabase } from '#tests/support/other-database'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { aMember } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
 
 it('refuses to back up a database without people', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-backup-'))

@@ -5,7 +5,7 @@ import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
 import { superviseDatabase } from '#lib/cli/serve/database'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

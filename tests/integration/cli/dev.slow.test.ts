@@ -3,8 +3,8 @@ import { Client } from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
 import { runChildProgram } from '#lib/cli/command/run'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { freePort } from '#tests/support/ports'
+import { freePort } from '#tests/support/network/ports'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
 
 it('says how to start over after a failed migration, unless the database is not ours', async () => {
   const data = join(fakePrograms({}), 'local')

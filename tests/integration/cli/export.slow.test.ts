@@ -7,10 +7,10 @@ import { db } from '#lib/db/client'
 import { exportToFolder } from '#lib/export/community/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { saveAccessSettings } from '#lib/site/store'
-import { databaseUrl } from '#tests/support/database'
-import { anEvent } from '#tests/support/factories'
-import { rowsOf } from '#tests/support/rows'
-import { allowLog } from '#tests/support/strict-log'
+import { anEvent } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('the export is missing from the audit log')
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
-import { databaseUrl } from '#tests/support/database'
-import { anEvent, rsvpsOf } from '#tests/support/factories'
+import { anEvent, rsvpsOf } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
 
 function run(content: string, args: string[], env = {}, name = 'people.csv') {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-import-'))

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect } from 'vitest'
-import { backupFileOf } from '#tests/support/released-site'
-import { rowsOf } from '#tests/support/rows'
+import { backupFileOf } from '#tests/integration/db/released-site'
+import { rowsOf } from '#tests/support/database/rows'
 
 /** The number of rows of each table in a backup. */
 function rowCounts(release: string): [table: string, rows: number][] {

@@ -20,10 +20,10 @@ import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { saveAccessSettings } from '#lib/site/store'
-import { databaseUrl } from '#tests/support/database'
-import { fingerprint } from '#tests/support/dump'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { databaseUrl } from '#tests/support/database/database'
+import { fingerprint } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 
 let folder: string
 

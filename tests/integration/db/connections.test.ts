@@ -9,8 +9,8 @@ import { retryDuringOutage } from '#lib/db/outage'
 import { closeRateLimiters, limitEmailRequests } from '#lib/http/rate-limits'
 import { startWorker } from '#lib/jobs/worker'
 import { workers } from '#lib/wire'
-import { databaseUrl } from '#tests/support/database'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { databaseUrl } from '#tests/support/database/database'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -3,9 +3,9 @@ import { getBoard } from '#lib/board/queries'
 import { onBoardChange } from '#lib/board/write/change-listeners'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aBoard, aGuest, aTopic } from '#tests/support/board'
-import { switchToCopyOf } from '#tests/support/database-template'
-import { valued } from '#tests/support/factories'
+import { aBoard, aGuest, aTopic } from '#tests/integration/support/board'
+import { switchToCopyOf } from '#tests/integration/support/database-template'
+import { valued } from '#tests/support/community/factories'
 
 async function aBoardWithGuest() {
   const boardId = await aBoard()

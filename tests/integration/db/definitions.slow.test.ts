@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { diffSchema } from '#lib/db/migrate/diff'
 import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/sql-functions-and-triggers'
 import { indexKindValuesOf, itemKinds } from '#lib/search/rules-searchable-kinds'
-import { databaseUrl } from '#tests/support/database'
-import { emptyDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 
 const files = await readSqlDefinitions()
 const firstLines = (migration: string) => migration.match(/^(?:CREATE|DROP|ALTER) .*/gm) ?? []

@@ -9,10 +9,10 @@ import { chooseLaunchConfig } from '#lib/db/embedded/postgres-launch-config'
 import { canEnterFolder } from '#lib/db/embedded/postgres-os-user'
 import { isProcessAlive } from '#lib/db/embedded/processes'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { needs } from '#tests/support/needs'
-import { rowsOf } from '#tests/support/rows'
-import { runEmbedded } from '#tests/support/run-embedded'
+import { runEmbedded } from '#tests/integration/db/run-embedded'
+import { rowsOf } from '#tests/support/database/rows'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { needs } from '#tests/support/runner/needs'
 import { findProgram } from '../../../lib/programs/install.mjs'
 
 const isRoot = process.getuid?.() === 0
@@ -99,7 +99,7 @@ describe('as root', needs('root', isRoot), () => {
       const folder = await makeFolder(0o700)
       const database = await startEmbeddedPostgres(folder)
       onTestFinished(() => database.stop())
-      const second = [process.execPath, 'tests/support/embedded-child.ts', folder, 'stop']
+      const second = [process.execPath, 'tests/integration/db/embedded-child.ts', folder, 'stop']
       const { stdout } = spawnSync('setpriv', [...withoutPtrace, ...second], { encoding: 'utf8' })
       expect(JSON.parse(stdout)).toEqual({ pid: database.pid, reused: true })
     },

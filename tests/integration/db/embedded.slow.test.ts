@@ -13,9 +13,9 @@ import { chooseLaunchConfig, setFolderOwner } from '#lib/db/embedded/postgres-la
 import { acceptsConnections, findPostmaster, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isProcessAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
-import { needs } from '#tests/support/needs'
-import { runEmbedded } from '#tests/support/run-embedded'
+import { runEmbedded } from '#tests/integration/db/run-embedded'
+import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
+import { needs } from '#tests/support/runner/needs'
 
 let folder: string
 

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { getOrCreateInstallationId } from '#lib/db/installation-id-for-cookies'
-import { aMember } from '#tests/support/board'
-import { databaseUrl } from '#tests/support/database'
-import { rowsOf } from '#tests/support/rows'
+import { aMember } from '#tests/integration/support/board'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 
 const anHour = 3_600_000
 

@@ -2,9 +2,9 @@ import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
 import { applyMigrations, migrate } from '#lib/db/migrate/migrate'
 import { migrationNames, readMigrations } from '#lib/db/migrate/read-migration-files'
-import { databaseUrl } from '#tests/support/database'
-import { emptyDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 
 type Record = { migration_name: string; finished_at: Date; applied_steps_count: number }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { restoreBackup } from '#lib/db/backup/restore'
-import { emptyDatabase } from '#tests/support/other-database'
-import { backupFileOf } from '#tests/support/released-site'
-import { rowsOf } from '#tests/support/rows'
+import { backupFileOf } from '#tests/integration/db/released-site'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { rowsOf } from '#tests/support/database/rows'
 import { expectRowsOf } from './backup-rows.ts'
 
 // The oldest backup goes through the most migrations. It has its own file so that `npm test` can run it without the others.

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { db, type Tx, transaction } from '#lib/db/client'
-import { anEvent } from '#tests/support/factories'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { anEvent } from '#tests/support/community/factories'
 
 it('runs queries of a transaction one at a time, without a warning from pg', async () => {
   const said: string[] = []

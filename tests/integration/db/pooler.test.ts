@@ -11,12 +11,12 @@ import { env, setEnv } from '#lib/env'
 import { getEvent } from '#lib/events/pages/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { closeRateLimiters, limitEmailRequests } from '#lib/http/rate-limits'
-import { databaseUrl } from '#tests/support/database'
-import { anEvent, valued } from '#tests/support/factories'
-import { needs } from '#tests/support/needs'
-import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/pgbouncer'
-import { rowsOf } from '#tests/support/rows'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { anEvent, valued } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/database/pgbouncer'
+import { rowsOf } from '#tests/support/database/rows'
+import { needs } from '#tests/support/runner/needs'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -2,8 +2,8 @@ import { Client } from 'pg'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { restoreBackup, verifyBackup } from '#lib/db/backup/restore'
 import { applyMigrations, migrate } from '#lib/db/migrate/migrate'
-import { emptyDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { rowsOf } from '#tests/support/database/rows'
 
 // The tests' own server is newer, so here it only says that it is 13.
 

@@ -5,9 +5,9 @@ import { missingPrivilegesAdvice } from '#lib/db/connection-advice'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, assertSupportedVersion } from '#lib/db/migrate/preconditions'
 import { log } from '#lib/log'
-import { databaseUrl } from '#tests/support/database'
-import { rowsOf } from '#tests/support/rows'
-import { allowLog } from '#tests/support/strict-log'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('These database roles can read')
 

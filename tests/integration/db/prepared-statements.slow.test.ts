@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { db, disconnect, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 
 // Queries that follow each other use the same connection.
 

@@ -13,9 +13,9 @@ import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { getRememberedSeat, openSeatLink } from '#lib/events/rsvp/remembered-seat'
 import { newId } from '#lib/ids'
+import { Browser, openReleasedSite } from '#tests/integration/db/released-site'
 import { setClock } from '#tests/season/clock'
-import { valued } from '#tests/support/factories'
-import { Browser, openReleasedSite } from '#tests/support/released-site'
+import { valued } from '#tests/support/community/factories'
 
 // Links and cookies that 0.5.0 made came with no warning, so none of them gives a guest's seat on the board.
 // tests/fixtures/releases/README.md says whose they are.

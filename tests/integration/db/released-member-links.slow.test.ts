@@ -5,8 +5,8 @@ import { POST as postRsvp } from '#app/api/rsvps/[token]/route'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getPersonalCalendarFeed } from '#lib/events/calendar/feeds'
+import { Browser, openReleasedSite } from '#tests/integration/db/released-site'
 import { setClock } from '#tests/season/clock'
-import { Browser, openReleasedSite } from '#tests/support/released-site'
 
 // Links that 0.7.0 made on a site for members only. tests/fixtures/releases/README.md says whose they are.
 

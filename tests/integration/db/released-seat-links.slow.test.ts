@@ -6,7 +6,7 @@ import { POST as postInvitation } from '#app/api/invitations/[token]/route'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getRememberedSeat, openSeatLink } from '#lib/events/rsvp/remembered-seat'
-import { Browser, openReleasedSite } from '#tests/support/released-site'
+import { Browser, openReleasedSite } from '#tests/integration/db/released-site'
 
 // Links and cookies that 0.6.0 made. tests/fixtures/releases/README.md says whose they are.
 

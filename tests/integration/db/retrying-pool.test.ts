@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { connectionOptions } from '#lib/db/connection'
 import { RetryingPool } from '#lib/db/retrying-pool'
-import { databaseUrl } from '#tests/support/database'
+import { databaseUrl } from '#tests/support/database/database'
 
 const limitMs = 100
 

@@ -5,8 +5,8 @@ import { checkLiveness } from '#lib/db/liveness-check'
 import { isOutage } from '#lib/db/outage'
 import { StuckConnections } from '#lib/db/stuck-connections'
 import { env } from '#lib/env'
-import { startDatabaseRelay } from '#tests/support/database-relay'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { startDatabaseRelay } from '#tests/support/database/database-relay'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -5,10 +5,10 @@ import { newClient, newPool, readServerDefaultTimeZone, UtcClient } from '#lib/d
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { correctShiftedTimes } from '#lib/db/migrate/shifted-times'
-import { databaseUrl } from '#tests/support/database'
-import { fingerprint } from '#tests/support/dump'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { databaseUrl } from '#tests/support/database/database'
+import { fingerprint } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 
 const shiftedBackup = 'tests/fixtures/releases/0.2.0-los-angeles.backup.gz'
 

@@ -14,8 +14,8 @@ import { closeRateLimiters, limitEmailRequests } from '#lib/http/rate-limits'
 import { startWorker } from '#lib/jobs/worker'
 import { listener } from '#lib/realtime/postgres-listener'
 import { workers } from '#lib/wire'
-import { makeCertificate } from '#tests/support/certificate'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { makeCertificate } from '#tests/support/network/certificate'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -13,10 +13,10 @@ import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { singleton } from '#lib/singleton'
 import { workers } from '#lib/wire'
-import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox, outbox, queued, tokenIn } from '#tests/support/mails'
-import { startSmtp } from '#tests/support/smtp'
-import { allowLog } from '#tests/support/strict-log'
+import { deliver, jobs, mailbox, outbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/community/factories'
+import { startSmtp } from '#tests/support/mail/smtp'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a mail was not accepted')
 

@@ -8,9 +8,9 @@ import { getEvent, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { workers } from '#lib/wire'
-import { aMember, anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
 async function comes(event: Event, name: string): Promise<{ link: string; personId: string }> {
   const { link } = await aRequest(event, `${name}@example.org`)

@@ -3,11 +3,11 @@ import { visitor } from '#lib/auth/actor'
 import { cancelEvent, unpublishEvent } from '#lib/events/edit/commands'
 import { announceEvent } from '#lib/events/invitations/commands'
 import { importFile } from '#lib/import/run/commands'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
-import { mailbox, outbox, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { aSubscriber, threeEvents } from '#tests/support/three-events'
+import { mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
 
 // Imported guests who were asked first got “You’re invited”, so they count as invited.
 

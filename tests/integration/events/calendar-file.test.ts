@@ -6,10 +6,10 @@ import { env, setEnv } from '#lib/env'
 import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { mailSafeUrl } from '#lib/mail/render-html-and-text'
-import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, valued } from '#tests/support/community/factories'
 
 const local = env()
 afterEach(() => setEnv(local))

@@ -9,9 +9,9 @@ import { getEvent, getEventIcsFile, getMyRsvps, getNextEvent } from '#lib/events
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { cancelBody } from '#lib/events/schema'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox, queued } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox, queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const reason = 'The room has no power.\nWe meet next month.'
 const organizer = () => aMember('Olga', 'organizer')

@@ -13,9 +13,7 @@ import { setInvitationDeclined } from '#lib/events/rsvp/decline-invitation'
 import { getInvitation, getOwnDecline } from '#lib/events/rsvp/invitation'
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { changeAddress } from '#tests/support/change-address'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, codeOf, valued } from '#tests/support/factories'
+import { changeAddress } from '#tests/integration/support/change-address'
 import {
   announce,
   decline,
@@ -25,8 +23,10 @@ import {
   newsFor,
   saveSeatAndCancel,
   sendMessage,
-} from '#tests/support/invited-people'
-import { aSubscriber, threeEvents } from '#tests/support/three-events'
+} from '#tests/integration/support/invited-people'
+import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const tell = { emailInvited: true }
 

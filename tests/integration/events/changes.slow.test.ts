@@ -22,9 +22,9 @@ import { saveVenue } from '#lib/events/venue/venue'
 import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
 import { workers } from '#lib/wire'
-import { aMember, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
 /** An hour that starts this many ms from now. */
 function startingIn(ms: number) {

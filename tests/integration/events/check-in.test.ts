@@ -8,8 +8,8 @@ import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
+import { queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 it('lets two hosts check guests in at once, and shows who came and who did not', async () => {
   const [olga, mo, ana, bo] = await Promise.all([

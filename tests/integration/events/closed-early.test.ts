@@ -15,11 +15,11 @@ import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes } from '#lib/notes/editing/commands'
 import { getTurnout } from '#lib/notes/feedback/turnout'
-import { accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/support/board'
-import { actorOf } from '#tests/support/closed-meeting'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { anEvent, aMember as aSignedIn, day, fromNow, hour } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
+import { actorOf } from '#tests/integration/support/closed-meeting'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { anEvent, aMember as aSignedIn, day, fromNow, hour } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const thisHour = () => ({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2) })
 

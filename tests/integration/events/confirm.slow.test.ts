@@ -6,9 +6,9 @@ import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { rsvpLinkExpiry, rsvpTokenScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
-import { changeAddress } from '#tests/support/change-address'
-import { databaseUrl } from '#tests/support/database'
-import { fingerprint } from '#tests/support/dump'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { queued } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import {
   aMember,
   anEvent,
@@ -21,9 +21,9 @@ import {
   linkOf,
   rsvpsOf,
   valued,
-} from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+} from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { fingerprint } from '#tests/support/database/dump'
 
 const confirm = (
   link: string,

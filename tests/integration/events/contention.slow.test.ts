@@ -12,9 +12,9 @@ import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { newId } from '#lib/ids'
 import { workers } from '#lib/wire'
 import { Chance } from '#tests/faults/chance'
-import { aMember, anEvent, codeOf, fromNow, hour, linkOf } from '#tests/support/factories'
-import { outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, codeOf, fromNow, hour, linkOf } from '#tests/support/community/factories'
 
 const people = 200
 const seats = { 'in-person': 30, online: 20 }

@@ -14,7 +14,7 @@ import { assignModerator } from '#lib/events/roles/moderators'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { getDirections, getMeetingLinkAndDoorCode, saveVenue } from '#lib/events/venue/venue'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 const typed = {
   title: 'Coffee Chat #07',

@@ -5,11 +5,11 @@ import { db } from '#lib/db/client'
 import { cancelEvent, editEvent, restoreEvent } from '#lib/events/edit/commands'
 import { eventBody } from '#lib/events/schema'
 import { newId } from '#lib/ids'
-import { databaseUrl } from '#tests/support/database'
-import { aMember, anEvent, linkOf, valued } from '#tests/support/factories'
-import { outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { statementsOf } from '#tests/support/statements'
+import { outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { statementsOf } from '#tests/integration/support/statements'
+import { aMember, anEvent, linkOf, valued } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
 
 const input = eventBody.parse({
   title: 'Coffee Chat',

@@ -5,8 +5,18 @@ import { addGuest } from '#lib/events/guests/commands'
 import { getEvent } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, requestRsvp, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
-import { aMember, anEvent, aRequest, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import {
+  aMember,
+  anEvent,
+  aRequest,
+  codeOf,
+  fromNow,
+  hour,
+  linkOf,
+  rsvpsOf,
+  valued,
+} from '#tests/support/community/factories'
 
 const act = (link: string, action: RsvpAction) => actByRsvpLink(visitor, link, action, 'a test')
 

@@ -9,9 +9,9 @@ import { eventSettings, pick, settingNames } from '#lib/events/schema-settings'
 import { editSeries } from '#lib/events/series/commands'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody, seriesEditBody } from '#lib/events/series/schema'
-import { valued } from '#tests/support/factories'
-import { filledSettings } from '#tests/support/filled-settings'
-import { threeEvents } from '#tests/support/three-events'
+import { filledSettings } from '#tests/integration/events/filled-settings'
+import { threeEvents } from '#tests/integration/support/three-events'
+import { valued } from '#tests/support/community/factories'
 
 const readEvent = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 const readSeries = (id: string) => db().series.findUniqueOrThrow({ where: { id } })

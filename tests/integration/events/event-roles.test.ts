@@ -15,8 +15,8 @@ import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellati
 import type { EventPageView } from '#lib/events/view'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { workers } from '#lib/wire'
-import { aMember, anEvent, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, queued } from '#tests/support/mails'
+import { deliver, mailbox, outbox, queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const all = { wantedModerators: 1, wantedNoteTakers: 1, wantedHosts: 1, wantedSpeakers: 1 }
 

@@ -17,8 +17,8 @@ import { newId } from '#lib/ids'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { createPicture } from '#lib/site/pictures/store'
-import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const typed = {
   title: 'Tea',

@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { requestSignIn, signInByLink } from '#lib/people/commands'
-import { databaseUrl } from '#tests/support/database'
-import { fingerprint } from '#tests/support/dump'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import {
   aMember,
   anEvent,
@@ -17,9 +17,9 @@ import {
   linkOf,
   rsvpsOf,
   valued,
-} from '#tests/support/factories'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+} from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { fingerprint } from '#tests/support/database/dump'
 
 const email = 'ana@example.org'
 const counts = ['public."RateLimit"']

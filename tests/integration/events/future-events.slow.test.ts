@@ -7,11 +7,11 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getUndoSeriesPageData, undoSeriesBooking } from '#lib/events/rsvp/undo-series-booking'
 import { createSeries } from '#lib/events/series/commands'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { changeAddress } from '#tests/support/change-address'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { mailbox, outbox, tokenIn } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 async function aGuestOfASeries() {
   valued(await createSeries(await aMember('Olga', 'organizer'), seriesInput({ ahead: '2' })))

@@ -10,8 +10,8 @@ import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverColorCount } from '#lib/events/pictures/view-colors'
 import { anyEventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const typed = {
   title: 'Chat #4',

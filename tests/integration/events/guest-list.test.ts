@@ -8,8 +8,8 @@ import { getGuests, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 it('searches, filters and sorts the guests of an event in pages', async () => {
   const [olga, event, other] = [await aMember('Olga', 'organizer'), await anEvent(), await anEvent()]

@@ -8,8 +8,18 @@ import { setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/comm
 import { getEventRoles } from '#lib/events/roles/queries'
 import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
-import { aMember, anEvent, aRequest, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import {
+  aMember,
+  anEvent,
+  aRequest,
+  codeOf,
+  fromNow,
+  hour,
+  linkOf,
+  rsvpsOf,
+  valued,
+} from '#tests/support/community/factories'
 
 const act = (link: string, action: RsvpAction, who = visitor as Parameters<typeof actByRsvpLink>[0]) =>
   actByRsvpLink(who, link, action, 'a test')

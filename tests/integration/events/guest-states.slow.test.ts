@@ -24,10 +24,20 @@ import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/sto
 import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, aPerson, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import {
+  aMember,
+  anEvent,
+  aPerson,
+  aRequest,
+  codeOf,
+  fromNow,
+  hour,
+  rsvpsOf,
+  valued,
+} from '#tests/support/community/factories'
 
 const act = (link: string, action: RsvpAction) => actByRsvpLink(visitor, link, action, 'a test')
 const inHours = (hours: number) => ({ startsAt: fromNow(hours * hour), endsAt: fromNow((hours + 1) * hour) })

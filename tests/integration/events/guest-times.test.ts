@@ -6,9 +6,9 @@ import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/comma
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, aRequest, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, fromNow, hour, valued } from '#tests/support/community/factories'
 
 it('gives guests in another time zone their own time in each email', async () => {
   const olga = await aMember('Olga', 'organizer')

@@ -5,9 +5,9 @@ import { db } from '#lib/db/client'
 import { createEvent } from '#lib/events/edit/commands'
 import { eventBody } from '#lib/events/schema'
 import { type BoardDefaults, defaultBoard } from '#lib/site/schema-board-defaults'
-import { run } from '#tests/support/board'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { claimOf } from '#tests/support/life'
+import { run } from '#tests/integration/support/board'
+import { claimOf } from '#tests/integration/support/life'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 type Settings = Partial<BoardDefaults>
 

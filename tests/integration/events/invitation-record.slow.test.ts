@@ -13,8 +13,6 @@ import { skipSeriesDate } from '#lib/events/series/commands'
 import { resendFailedMails } from '#lib/mail/commands'
 import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
 import {
   announce,
   decline,
@@ -23,9 +21,11 @@ import {
   mailsTo,
   newsFor,
   sendMessage,
-} from '#tests/support/invited-people'
-import { tokenIn } from '#tests/support/mails'
-import { aSubscriber, threeEvents } from '#tests/support/three-events'
+} from '#tests/integration/support/invited-people'
+import { tokenIn } from '#tests/integration/support/mails'
+import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/community/factories'
 
 /** Ana subscribes. Her thank-you for a series' first event invites her to the second. */
 async function thanked({ subscribes = true, isHeld = false } = {}) {

@@ -6,13 +6,13 @@ import { getAnnouncement, getTopicsToAccept } from '#lib/events/invitations/quer
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
-import { accepted, aGuest, aTopic, run } from '#tests/support/board'
-import { aClosedMeeting } from '#tests/support/closed-meeting'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
-import { endWithNotes, timesIn } from '#tests/support/invited-people'
-import { mailbox } from '#tests/support/mails'
-import { aSubscriber } from '#tests/support/three-events'
+import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
+import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
+import { endWithNotes, timesIn } from '#tests/integration/support/invited-people'
+import { mailbox } from '#tests/integration/support/mails'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 // Anyone can propose a topic, so an email has only those that an organizer saw in a preview, or published in notes.
 

@@ -11,11 +11,21 @@ import { acceptInvitation, getInvitation, rsvpByInvitation } from '#lib/events/r
 import { createSeries, editSeries, publishSeriesDrafts } from '#lib/events/series/commands'
 import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { mailbox, queued, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { seriesInput } from '#tests/support/series'
+import { mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import {
+  aMember,
+  anEvent,
+  aPerson,
+  codeOf,
+  day,
+  fromNow,
+  hour,
+  rsvpsOf,
+  valued,
+} from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 function aSubscriber(name: string) {
   const agreed = { source: 'home', askedAt: fromNow(-day), confirmedAt: fromNow(-day) }

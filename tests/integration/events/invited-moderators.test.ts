@@ -14,8 +14,8 @@ import {
 import { withRequestContext } from '#lib/http/request-context'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
 import { requestSignIn } from '#lib/people/commands'
-import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 import { POST as signInWithLink } from '../../../app/api/sign-in/link/route.ts'
 
 const email = 'new@example.org'

@@ -13,11 +13,11 @@ import { endSeries } from '#lib/events/series/commands-end'
 import { previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { removeSubscriber, setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { mailbox, outbox, tokenIn } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
-import { aSubscriber, threeEvents } from '#tests/support/three-events'
+import { mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const tell = { emailInvited: true }
 const earlier = { date: '2099-01-02' }

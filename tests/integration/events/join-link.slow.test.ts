@@ -18,8 +18,8 @@ import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
+import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const minute = 60_000
 const startsIn = (ms: number) => ({ startsAt: fromNow(ms), endsAt: fromNow(ms + hour) })

@@ -6,8 +6,8 @@ import { getEvent } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getJoinOption, type KnownGuest } from '#lib/events/rsvp/join-option'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
-import { aMember, anEvent, fromNow, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, fromNow, valued } from '#tests/support/community/factories'
 
 const room = 'https://meet.example.org/room'
 const startingIn = (minutes: number) => ({

@@ -3,9 +3,9 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
-import { accepted, aTopic, run } from '#tests/support/board'
-import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { accepted, aTopic, run } from '#tests/integration/support/board'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
 
 /** Ana's RSVP link, after she has proposed this many topics on the board. */
 async function aLink({ topics = 1, anonymous = false, chathamHouse = false }) {

@@ -8,8 +8,8 @@ import { getEvent } from '#lib/events/pages/queries'
 import { eventListQuery } from '#lib/events/schema'
 import { eventsPerPage, toPublicEvent } from '#lib/events/view'
 import { newId } from '#lib/ids'
-import { aMember } from '#tests/support/factories'
-import { meetingRow } from '#tests/support/meeting'
+import { aMember } from '#tests/support/community/factories'
+import { meetingRow } from '#tests/support/community/meeting'
 
 const answer = listEvents.answers[200] as z.ZodType<{ events: { id: string; slug: string }[]; next?: string }>
 const hour = 3_600_000

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { lockSeats } from '#lib/events/seats-and-waitlist/store'
-import { anEvent } from '#tests/support/factories'
+import { anEvent } from '#tests/support/community/factories'
 
 it('reads the same event with its lock as Prisma does without', async () => {
   const { id } = await anEvent({ links: [{ label: 'Slides', url: 'https://example.org' }], capacity: 3 })

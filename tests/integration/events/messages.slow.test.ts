@@ -15,11 +15,11 @@ import { setPersonTags } from '#lib/people/manage/commands-person-tags'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { singleton } from '#lib/singleton'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
-import { startSmtp } from '#tests/support/smtp'
-import { allowLog } from '#tests/support/strict-log'
+import { deliver, jobs, mailbox, outbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
+import { startSmtp } from '#tests/support/mail/smtp'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a mail was not accepted')
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { publishEvent } from '#lib/events/edit/commands'
 import { assignModerator, unassignModerator } from '#lib/events/roles/moderators'
 import { setRole } from '#lib/people/commands'
-import { aMember, anEvent, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, mailbox, queued } from '#tests/support/mails'
+import { deliver, mailbox, queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, day, fromNow, valued } from '#tests/support/community/factories'
 
 it('emails new moderators the date, the link to join and the board', async () => {
   const [olga, mo, event] = [await aMember('Olga', 'organizer'), await aMember('Mo'), await anEvent()]

@@ -3,9 +3,9 @@ import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/edit/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { aMember, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, valued } from '#tests/support/community/factories'
 
 const typed = {
   title: 'Chat',

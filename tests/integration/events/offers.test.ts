@@ -6,9 +6,9 @@ import { getEvent, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { workers } from '#lib/wire'
-import { anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, jobs, mailbox, outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const act = (link: string, action: RsvpAction) => actByRsvpLink(visitor, link, action, 'a test')
 

@@ -13,9 +13,9 @@ import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { rsvpActionBody } from '#lib/events/schema'
 import type { SeatChoices } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { callLinkHintForViewer } from '#lib/events/venue/api'
-import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
 
 const startingIn = (ms: number) => ({ startsAt: fromNow(ms), endsAt: fromNow(ms + hour) })
 const running = () => startingIn(-hour / 6)

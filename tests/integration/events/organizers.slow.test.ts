@@ -8,11 +8,11 @@ import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { setRole } from '#lib/people/commands'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { mailbox } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import { invitations } from '#tests/integration/support/invitations'
+import { mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const startingIn = (ms: number) => ({ startsAt: fromNow(ms), endsAt: fromNow(ms + hour) })
 const move = (id: string, ms: number) => db().event.update({ where: { id }, data: startingIn(ms) })

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { readNameChoice } from '#lib/events/rsvp/name-choice'
 import { listPublicGuestNames } from '#lib/events/store-guest-names'
-import { anEvent, aPerson } from '#tests/support/factories'
-import { rowsReadBy } from '#tests/support/rows-read'
+import { rowsReadBy } from '#tests/integration/events/rows-read'
+import { anEvent, aPerson } from '#tests/support/community/factories'
 
 // After an invitation, seats fill before PostgreSQL renews its statistics. Its planner then expects one guest, and may
 // repeat a subquery for each.

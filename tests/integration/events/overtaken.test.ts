@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { editEvent } from '#lib/events/edit/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 it('lists all changes since the last mail if a second edit precedes delivery', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]

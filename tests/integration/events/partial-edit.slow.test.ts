@@ -9,10 +9,10 @@ import { editableColumnsOf } from '#lib/events/rules-event-row'
 import { settingNames } from '#lib/events/schema-settings'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { filledSettings } from '#tests/support/filled-settings'
-import { deliver, mailbox, outbox } from '#tests/support/mails'
-import { threeEvents } from '#tests/support/three-events'
+import { filledSettings } from '#tests/integration/events/filled-settings'
+import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
+import { threeEvents } from '#tests/integration/support/three-events'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 let authorization: string
 

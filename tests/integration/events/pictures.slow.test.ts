@@ -11,8 +11,8 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { saveVenue } from '#lib/events/venue/venue'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const canvas = (width: number, height: number, background = 'red') =>
   sharp({ create: { width, height, channels: 3, background } })

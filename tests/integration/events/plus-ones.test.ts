@@ -5,9 +5,9 @@ import type { Event } from '#lib/db/generated/client'
 import { getEvent } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
-import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const act = (link: string, action: RsvpAction) => actByRsvpLink(visitor, link, action, 'a test')
 

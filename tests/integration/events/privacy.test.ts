@@ -9,11 +9,11 @@ import { listGuestsToApprove } from '#lib/events/guests/store'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/run/commands'
 import { seedEmptySite } from '#lib/sample/seed'
-import { run, stranger } from '#tests/support/board'
-import { asText, exported } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { aMember, anEvent, aPerson, day, fromNow, valued } from '#tests/support/factories'
-import { claimOf } from '#tests/support/life'
+import { run, stranger } from '#tests/integration/support/board'
+import { asText, exported } from '#tests/integration/support/community'
+import { claimOf } from '#tests/integration/support/life'
+import { aMember, anEvent, aPerson, day, fromNow, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 
 const strict = { chathamHouse: true, notesHidden: true }
 const open = { chathamHouse: false, notesHidden: false }

@@ -10,10 +10,10 @@ import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { getGuestListCsv } from '#lib/export/queries'
-import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { seriesInput } from '#tests/support/series'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const act = (link: string, action: RsvpAction) => actByRsvpLink(visitor, link, action, 'a test')
 

@@ -14,10 +14,10 @@ import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-crea
 import { newId } from '#lib/ids'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { jobs, mailbox } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import { jobs, mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const eventsOf = (seriesId: string) => db().event.findMany({ where: { seriesId }, orderBy: { startsAt: 'asc' } })
 const statusesOf = async (eventId: string) =>

@@ -9,10 +9,10 @@ import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { getIsAlwaysNamed, getOwnNameChoice, setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
-import { announce, invitationOf } from '#tests/support/invited-people'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { aSubscriber } from '#tests/support/three-events'
+import { announce, invitationOf } from '#tests/integration/support/invited-people'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { aMember, anEvent, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const namesAt = (event: { id: string }) => getGuestNames(visitor, event.id)
 

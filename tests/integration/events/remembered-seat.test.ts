@@ -9,7 +9,7 @@ import { acceptInvitation, invitationCookiesFor } from '#lib/events/rsvp/invitat
 import { getRememberedSeat } from '#lib/events/rsvp/remembered-seat'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { aMember, anEvent, day, valued } from '#tests/support/factories'
+import { aMember, anEvent, day, valued } from '#tests/support/community/factories'
 
 /** Ana presses “Save my seat” without signing in. */
 async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {

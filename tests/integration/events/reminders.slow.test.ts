@@ -12,9 +12,9 @@ import { saveVenue } from '#lib/events/venue/venue'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
 import { createSite } from '#lib/site/store'
-import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, queued, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
 
 const startingIn = (ms: number) => ({ startsAt: fromNow(ms), endsAt: fromNow(ms + hour) })
 

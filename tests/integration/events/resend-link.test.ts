@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
-import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
+import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
 
 it('emails guests their link again, also after they canceled and after the deadline', async () => {
   const event = await anEvent()

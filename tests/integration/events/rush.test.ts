@@ -13,11 +13,11 @@ import { createSeries, editSeries } from '#lib/events/series/commands'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { aMember, anEvent, aPerson, aRequest, codeOf, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, outbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { seriesInput } from '#tests/support/series'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, outbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aPerson, aRequest, codeOf, hour, rsvpsOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 // People who RSVP at the same moment share a transaction. Each must get what they would have got alone.
 

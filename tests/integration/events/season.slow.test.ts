@@ -1,8 +1,8 @@
 import { expect, inject, it, onTestFinished } from 'vitest'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { installClock } from '#tests/season/clock'
 import { playSeason, type Report } from '#tests/season/season'
 import { userStepKinds } from '#tests/season/step'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
 

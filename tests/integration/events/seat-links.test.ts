@@ -19,8 +19,8 @@ import { getJoinOption } from '#lib/events/rsvp/join-option'
 import { getRememberedSeat, openSeatLink, remembersGuestOfLink } from '#lib/events/rsvp/remembered-seat'
 import { getJoinDetailsByRsvpLink } from '#lib/events/venue/venue'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
-import { aMember, anEvent, aRequest, codeOf, day, fromNow, linkOf, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, day, fromNow, linkOf, valued } from '#tests/support/community/factories'
 
 const room = 'https://meet.example.org/room'
 const headerOf = (...lines: (string | null | undefined)[]) => lines.map((line) => line?.split(';')[0]).join('; ')

@@ -14,9 +14,9 @@ import {
 } from '#lib/events/rsvp/commands'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import type { EventPageView } from '#lib/events/view'
-import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, queued } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox, queued } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 // @essential because no seat may be sold twice.
 

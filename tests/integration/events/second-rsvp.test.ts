@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { addGuest } from '#lib/events/guests/commands'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
-import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 // Ana has a seat. Then the form is filled in for Bruno, with her email address.
 

@@ -14,9 +14,9 @@ import {
 import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
-import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, wordsOf } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox, wordsOf } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const hybrid = { mode: 'hybrid', place: 'Back room', separateSeats: true }
 const joinUrl = 'https://example.org/room'

@@ -8,8 +8,8 @@ import { assignRole } from '#lib/events/roles/commands-assign'
 import { getModeration } from '#lib/events/roles/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { aMember, valued } from '#tests/support/factories'
-import { threeEvents } from '#tests/support/three-events'
+import { threeEvents } from '#tests/integration/support/three-events'
+import { aMember, valued } from '#tests/support/community/factories'
 
 /** A series that asks for `wantedModerators` at each date. */
 async function aSeries(wantedModerators = 1) {

@@ -10,13 +10,13 @@ import { getEditableSeries, previewSeriesEdit } from '#lib/events/series/queries
 import { importFile } from '#lib/import/run/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { type BoardDefaults, defaultBoard } from '#lib/site/schema-board-defaults'
-import { aGuest, aTopic, run, watch } from '#tests/support/board'
-import { exported, type Files } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
-import { timesIn } from '#tests/support/invited-people'
-import { claimOf } from '#tests/support/life'
-import { seriesInput } from '#tests/support/series'
+import { aGuest, aTopic, run, watch } from '#tests/integration/support/board'
+import { exported, type Files } from '#tests/integration/support/community'
+import { timesIn } from '#tests/integration/support/invited-people'
+import { claimOf } from '#tests/integration/support/life'
+import { aMember, anEvent, aRequest, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
+import { resetDatabase } from '#tests/support/database/database'
 
 type Settings = Partial<BoardDefaults>
 type Row = { id: string }

@@ -8,9 +8,9 @@ import { getEventIcsFile } from '#lib/events/pages/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
-import { aMember, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 /** The entries of a calendar file, feed or email, parsed. */
 function entriesOf(text: string | null | undefined) {

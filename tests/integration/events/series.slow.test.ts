@@ -28,10 +28,10 @@ import {
 } from '#lib/events/series/queries'
 import { seriesBody, seriesEditBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
-import { aMember, codeOf, linkOf, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, jobs, mailbox } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, jobs, mailbox } from '#tests/integration/support/mails'
+import { aMember, codeOf, linkOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 const eventsOf = (seriesId: string) =>

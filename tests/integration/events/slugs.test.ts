@@ -9,8 +9,8 @@ import { eventBody } from '#lib/events/schema'
 import { createEvent as insertEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { getNotes } from '#lib/notes/queries'
-import { aMember, valued } from '#tests/support/factories'
-import { meetingRow } from '#tests/support/meeting'
+import { aMember, valued } from '#tests/support/community/factories'
+import { meetingRow } from '#tests/support/community/meeting'
 
 const typed = {
   title: 'Chat',

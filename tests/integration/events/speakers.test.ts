@@ -12,8 +12,8 @@ import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/event
 import { publishTalkTopic } from '#lib/people/offers/commands-manage-offers'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { createOffer } from '#lib/people/offers/store'
-import { aMember, anEvent, aPerson, codeOf, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, aPerson, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const aTalk = (side = 'explain') =>
   createOffer(db(), {

@@ -11,7 +11,7 @@ import {
   publishedAndUpcomingEvents,
   publishedEvents,
 } from '#lib/events/rules-status'
-import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 
 type Filter = { sql: string; where: Prisma.EventWhereInput; holds: (event: Event) => boolean; wanted: string[] }
 

@@ -6,10 +6,10 @@ import { getTopicToDos } from '#lib/events/organize/organizer-to-dos'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
-import { aGuest, aTopic } from '#tests/support/board'
-import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
-import { announce, decline, invitationOf, mailsTo, newsFor, timesIn } from '#tests/support/invited-people'
-import { aSubscriber } from '#tests/support/three-events'
+import { aGuest, aTopic } from '#tests/integration/support/board'
+import { announce, decline, invitationOf, mailsTo, newsFor, timesIn } from '#tests/integration/support/invited-people'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/community/factories'
 
 /** Of three invited people, Bo has a seat, Cy can't make it, and Sue hasn't answered. */
 async function invitedIn(days: number, titles = ['Clock skew', '[Pay here](https://example.org) <b>']) {

@@ -6,9 +6,9 @@ import { createEvent } from '#lib/events/edit/commands'
 import { getEventIcsFile } from '#lib/events/pages/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver } from '#tests/integration/support/mails'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 const local = env()
 afterEach(() => setEnv(local))

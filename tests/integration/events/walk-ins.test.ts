@@ -11,8 +11,8 @@ import { getEvent, getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
+import { queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const soon = { startsAt: fromNow(hour), endsAt: fromNow(2 * hour) }
 const cy = () => ({ id: newId(), name: 'Cy' })

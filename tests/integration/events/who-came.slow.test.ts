@@ -24,9 +24,9 @@ import { makeInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { getEventRatings, submitFeedback } from '#lib/notes/feedback/feedback'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/support/board'
-import { actorOf } from '#tests/support/closed-meeting'
-import { anEvent, fromNow, hour } from '#tests/support/factories'
+import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/integration/support/board'
+import { actorOf } from '#tests/integration/support/closed-meeting'
+import { anEvent, fromNow, hour } from '#tests/support/community/factories'
 
 /** An event that is running, online unless changed. Its organizer joins by closing the board. */
 async function aRunningEvent(change: Partial<Prisma.EventUncheckedCreateInput> = {}) {

@@ -16,8 +16,8 @@ import { createOffer } from '#lib/people/offers/store'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { searchSite } from '#lib/search/queries'
 import { createPicture, deleteUnusedPictures } from '#lib/site/pictures/store'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const acme = { name: 'Acme & <Sons>', line: 'Buys *the* coffee', url: 'https://example.org/acme' }
 const typed = {

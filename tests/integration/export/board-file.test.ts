@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
-import { aBoard, aGuest, aTopic } from '#tests/support/board'
+import { aBoard, aGuest, aTopic } from '#tests/integration/support/board'
 import { GET } from '../../../app/api/boards/[boardId]/export/route.ts'
 
 async function ask(boardId: string, query = '') {

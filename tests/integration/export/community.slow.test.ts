@@ -5,10 +5,10 @@ import ical from 'ical.js'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { asText, exported } from '#tests/support/community'
-import { anEvent } from '#tests/support/factories'
-import { openCommunity } from '#tests/support/filled-sites'
-import { meetingRow } from '#tests/support/meeting'
+import { asText, exported } from '#tests/integration/support/community'
+import { openCommunity } from '#tests/integration/support/filled-sites'
+import { anEvent } from '#tests/support/community/factories'
+import { meetingRow } from '#tests/support/community/meeting'
 
 const having = (files: Record<string, string>, pattern: RegExp) =>
   Object.entries(files).flatMap(([path, text]) =>

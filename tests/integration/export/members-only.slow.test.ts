@@ -10,11 +10,11 @@ import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { saveAccessSettings } from '#lib/site/store'
-import { aCommunity, asText, exported, type Files } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { fingerprint, tablesThatHold } from '#tests/support/dump'
-import { aMember, anEvent, aPerson, codeOf, valued } from '#tests/support/factories'
-import { openCommunity, openSample } from '#tests/support/filled-sites'
+import { aCommunity, asText, exported, type Files } from '#tests/integration/support/community'
+import { openCommunity, openSample } from '#tests/integration/support/filled-sites'
+import { aMember, anEvent, aPerson, codeOf, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
+import { fingerprint, tablesThatHold } from '#tests/support/database/dump'
 
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())

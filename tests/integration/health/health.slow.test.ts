@@ -11,9 +11,9 @@ import { newId } from '#lib/ids'
 import { livenessLockNamespace } from '#lib/jobs/dead-worker-detection'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker } from '#lib/jobs/worker'
-import { aMember } from '#tests/support/board'
-import { databaseUrl } from '#tests/support/database'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { aMember } from '#tests/integration/support/board'
+import { databaseUrl } from '#tests/support/database/database'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 import { GET } from '../../../app/api/health/route.ts'
 
 allowOutageLog()

@@ -11,7 +11,7 @@ import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { label } from '#lib/text'
-import { allowLog } from '#tests/support/strict-log'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a route failed')
 

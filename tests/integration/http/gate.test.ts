@@ -14,10 +14,10 @@ import { makeRequestHandler } from '#lib/http/server/request-handler'
 import { newId } from '#lib/ids'
 import { signOut } from '#lib/people/commands'
 import { hasReceivedAllNotifications } from '#lib/realtime/notify-and-listen'
-import { aMember } from '#tests/support/factories'
-import { whilePagesWait } from '#tests/support/full-pool'
-import { closeSite } from '#tests/support/members-only'
-import { allowLog } from '#tests/support/strict-log'
+import { whilePagesWait } from '#tests/integration/support/full-pool'
+import { aMember } from '#tests/support/community/factories'
+import { closeSite } from '#tests/support/community/members-only'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('could not find out who may read the site')
 

@@ -7,7 +7,7 @@ import { type RequestContext, withRequestContext } from '#lib/http/request-conte
 import { outagePage } from '#lib/http/response/outage-page'
 import { runActionAs } from '#lib/http/run-server-action'
 import { newId } from '#lib/ids'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
 import { hasReceivedAllNotifications, listen } from '#lib/realtime/notify-and-listen'
-import { anEvent } from '#tests/support/factories'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { anEvent } from '#tests/support/community/factories'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

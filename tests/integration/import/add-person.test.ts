@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { addPerson } from '#lib/import/people/commands-add-person'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { aMember, aPerson, codeOf, valued } from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
+import { queued } from '#tests/integration/support/mails'
+import { aMember, aPerson, codeOf, valued } from '#tests/support/community/factories'
 
 const noor = { name: 'Noor, “No” <李>', email: 'noor@example.org', consent: 'agreed', source: 'A chat' } as const
 

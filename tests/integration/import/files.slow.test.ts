@@ -10,11 +10,11 @@ import type { ImportOptions } from '#lib/import/schema'
 import { startNotes } from '#lib/notes/editing/commands'
 import { getFeed } from '#lib/notes/feeds/queries'
 import { createEmptySite } from '#lib/sample/empty-site'
-import { databaseUrl } from '#tests/support/database'
-import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { calendarOf, type Files, readme, uploadOf } from '#tests/support/imports'
-import { jobs, outbox } from '#tests/support/mails'
-import { allowLog } from '#tests/support/strict-log'
+import { jobs, outbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
+import { databaseUrl } from '#tests/support/database/database'
+import { allowLog } from '#tests/support/runner/strict-log'
+import { calendarOf, type Files, readme, uploadOf } from '#tests/support/text/imports'
 
 allowLog('a connection to the database was lost')
 

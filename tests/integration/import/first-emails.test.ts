@@ -4,8 +4,8 @@ import { announceEvent, queueAnnouncementMails } from '#lib/events/invitations/c
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { acceptInvitation } from '#lib/events/rsvp/invitation'
 import { importFile } from '#lib/import/run/commands'
-import { aMember, anEvent, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
+import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, day, fromNow, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const file = { name: 'people.csv', bytes: Buffer.from('email,name\nana@example.org,Ana Lima') }
 const agreed = { consent: 'agreed', source: 'Our form' } as const

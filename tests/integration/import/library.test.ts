@@ -5,8 +5,8 @@ import { importFile } from '#lib/import/run/commands'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { getResourcePage } from '#lib/resources/mentions/queries'
 import { approveSuggestion, getSuggestions } from '#lib/resources/suggestions/suggestions'
-import { aMember, valued } from '#tests/support/factories'
-import { type Files, uploadOf } from '#tests/support/imports'
+import { aMember, valued } from '#tests/support/community/factories'
+import { type Files, uploadOf } from '#tests/support/text/imports'
 
 const run = async (files: Files) => valued(await importFile(null, uploadOf(files), { publicLinks: true }))
 const json = (...links: object[]) => ({ 'links.json': JSON.stringify(links) })

@@ -9,8 +9,8 @@ import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { applySubscriptionLinkAction, removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
+import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const agreed = { consent: 'agreed', source: 'Our form' } as const
 const ask = { consent: 'ask', message: 'We <b>moved</b>.' } as const

@@ -9,12 +9,12 @@ import type { ImportOptions } from '#lib/import/schema'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { seedEmptySite } from '#lib/sample/seed'
-import { changeAddress } from '#tests/support/change-address'
-import { exported, type Files } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { aMember, anEvent, rsvpsOf, valued } from '#tests/support/factories'
-import { emptyDatabase } from '#tests/support/other-database'
-import { rowsOf } from '#tests/support/rows'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { exported, type Files } from '#tests/integration/support/community'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { aMember, anEvent, rsvpsOf, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 
 // No import brings back an email address that was deleted or changed.
 

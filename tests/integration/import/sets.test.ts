@@ -7,8 +7,8 @@ import type { ImportOptions } from '#lib/import/schema'
 import { recordImportedKeys } from '#lib/import/store'
 import { getFrequentTopics } from '#lib/notes/topics/queries-similar-topics'
 import { decideSuggestionFolder, getSuggestions } from '#lib/resources/suggestions/suggestions'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { type Files, uploadOf } from '#tests/support/imports'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { type Files, uploadOf } from '#tests/support/text/imports'
 
 const run = async (files: Files, options: ImportOptions = { timeZone: 'UTC' }) =>
   valued(await importFile(null, uploadOf(files), options))

@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { listStartHere } from '#lib/resources/library/start-here'
-import { valued } from '#tests/support/factories'
-import { type Files, uploadOf } from '#tests/support/imports'
+import { valued } from '#tests/support/community/factories'
+import { type Files, uploadOf } from '#tests/support/text/imports'
 
 const linksTo = (titles: string[]) => titles.map((title) => `- [${title}](https://example.org/${title})`).join('\n')
 const readmeWith = (...books: string[]) => ({

@@ -13,11 +13,11 @@ import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { log } from '#lib/log'
 import { singleton } from '#lib/singleton'
 import { workers } from '#lib/wire'
-import { anEvent, aRequest } from '#tests/support/factories'
-import { jobs } from '#tests/support/mails'
-import { needs } from '#tests/support/needs'
-import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/pgbouncer'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { jobs } from '#tests/integration/support/mails'
+import { anEvent, aRequest } from '#tests/support/community/factories'
+import { findPgBouncer, type PgBouncer, startPgBouncer } from '#tests/support/database/pgbouncer'
+import { needs } from '#tests/support/runner/needs'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

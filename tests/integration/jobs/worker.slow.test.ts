@@ -4,9 +4,9 @@ import { newId } from '#lib/ids'
 import { livenessLockNamespace, unlockJobsOfDeadWorkers } from '#lib/jobs/dead-worker-detection'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
-import { databaseUrl } from '#tests/support/database'
-import { jobs } from '#tests/support/mails'
-import { allowOutageLog } from '#tests/support/strict-log'
+import { jobs } from '#tests/integration/support/mails'
+import { databaseUrl } from '#tests/support/database/database'
+import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
 

@@ -3,9 +3,9 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { isPermanentFailure, toMailFailure } from '#lib/mail/rules-delivery-failures'
 import { closeTransport, deliverMail } from '#lib/mail/transport'
-import { anEvent, aRequest } from '#tests/support/factories'
-import { deliver, mailbox, outbox } from '#tests/support/mails'
-import { startSmtp } from '#tests/support/smtp'
+import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
+import { anEvent, aRequest } from '#tests/support/community/factories'
+import { startSmtp } from '#tests/support/mail/smtp'
 
 it('shows the header fields of a message in the local mailbox', async () => {
   await db().site.create({ data: { name: 'Tea Chat', tagline: '', frequency: '', timeZone: 'UTC' } })

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
-import { anEvent, aRequest, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { anEvent, aRequest, valued } from '#tests/support/community/factories'
 
 const confirm = (link: string) => actByRsvpLink(visitor, link, { action: 'confirm', name: 'Ana "A" B; C' }, 'a test')
 

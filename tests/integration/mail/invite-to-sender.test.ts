@@ -5,10 +5,10 @@ import { publishEvent } from '#lib/events/edit/commands'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { recordInboundWebhookCall } from '#lib/mail/bounces-and-inbound-webhook'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 const local = env()
 afterEach(() => setEnv(local))

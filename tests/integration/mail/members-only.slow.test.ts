@@ -6,7 +6,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { paths } from '#lib/paths'
 import { seedEmptySite } from '#lib/sample/seed'
 import type { SiteAccess } from '#lib/site/view'
-import { sendEveryMail } from '#tests/support/send-every-mail'
+import { sendEveryMail } from '#tests/integration/support/send-every-mail'
 
 /** Gives the site a logo, and puts an uploaded picture wherever an email could show one. */
 async function addPictures(): Promise<void> {

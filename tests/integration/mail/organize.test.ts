@@ -12,10 +12,10 @@ import { offerBody } from '#lib/people/offers/schema'
 import { getOwnData } from '#lib/privacy/queries'
 import { singleton } from '#lib/singleton'
 import { workers } from '#lib/wire'
-import { aMember, anEvent, aRequest, codeOf, fromNow, valued } from '#tests/support/factories'
-import { deliver, jobs, outbox } from '#tests/support/mails'
-import { type SmtpServer, startSmtp } from '#tests/support/smtp'
-import { allowLog } from '#tests/support/strict-log'
+import { deliver, jobs, outbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, aRequest, codeOf, fromNow, valued } from '#tests/support/community/factories'
+import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a mail was not accepted')
 

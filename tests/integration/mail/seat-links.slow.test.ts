@@ -7,8 +7,8 @@ import { getPersonalCalendarFeed, getPublicCalendar } from '#lib/events/calendar
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
 import { seedEmptySite } from '#lib/sample/seed'
-import { aMember, anEvent, valued } from '#tests/support/factories'
-import { sendEveryMail } from '#tests/support/send-every-mail'
+import { sendEveryMail } from '#tests/integration/support/send-every-mail'
+import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 const warningsIn = (text: string) => text.split('takes part as you').length - 1
 const givesSeat = (text: string) =>

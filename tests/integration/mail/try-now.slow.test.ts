@@ -5,9 +5,9 @@ import { env, setEnv } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
 import { retryMailsAsOrganizer, sendTestMail } from '#lib/mail/commands'
 import { enqueueMail } from '#lib/mail/outbox'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { type SmtpServer, startSmtp } from '#tests/support/smtp'
-import { allowLog } from '#tests/support/strict-log'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a mail was not accepted', 'Failed task')
 

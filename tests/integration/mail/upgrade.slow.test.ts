@@ -3,9 +3,9 @@ import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
 import { adviceByCause } from '#lib/mail/rules-delivery-failures'
-import { meetingRow } from '#tests/support/meeting'
-import { emptyDatabase } from '#tests/support/other-database'
-import { insertion, rowsOf } from '#tests/support/rows'
+import { emptyDatabase } from '#tests/integration/support/other-database'
+import { meetingRow } from '#tests/support/community/meeting'
+import { insertion, rowsOf } from '#tests/support/database/rows'
 
 it('tells the subscriptions that a bounce ended in 0.2.0 from those that people ended, and keeps a working hook', async () => {
   const url = await emptyDatabase()

@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { log } from '#lib/log'
 import { seedEmptySite } from '#lib/sample/seed'
-import { sendEveryMail } from '#tests/support/send-every-mail'
-import { allowLog } from '#tests/support/strict-log'
+import { sendEveryMail } from '#tests/integration/support/send-every-mail'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 const warning = 'an email goes without its QR code, which could not be drawn'
 allowLog(warning)

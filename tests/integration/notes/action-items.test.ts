@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getActionsForBoard, getOpenActions, setActionDone } from '#lib/notes/action-items/action-items'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/editing/commands'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 async function notesOf(daysAgo: number, markdown: string, write = publishNotes) {
   const olga = await aMember(`Olga${daysAgo}`, 'organizer')

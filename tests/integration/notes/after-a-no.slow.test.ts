@@ -8,7 +8,6 @@ import { rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { aMember, valued } from '#tests/support/factories'
 import {
   announce,
   decline,
@@ -17,9 +16,10 @@ import {
   newsFor,
   saveSeatAndCancel,
   timesIn,
-} from '#tests/support/invited-people'
-import { tokenIn } from '#tests/support/mails'
-import { threeEvents } from '#tests/support/three-events'
+} from '#tests/integration/support/invited-people'
+import { tokenIn } from '#tests/integration/support/mails'
+import { threeEvents } from '#tests/integration/support/three-events'
+import { aMember, valued } from '#tests/support/community/factories'
 
 // A subscriber's no is a request for the event's notes.
 

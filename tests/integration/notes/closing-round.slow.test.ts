@@ -9,9 +9,9 @@ import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfMissingItem } from '#lib/notes/text/rules-missing-board-items'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/support/board'
-import { actorOf, aMeeting } from '#tests/support/closed-meeting'
-import { runDueJobs } from '#tests/support/due-jobs'
+import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/integration/support/board'
+import { actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
+import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** A board that Zora has joined, just after Olga closed it. */
 async function aClosingRound(titles = ['Clocks']) {

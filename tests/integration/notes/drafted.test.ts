@@ -4,10 +4,10 @@ import { db } from '#lib/db/client'
 import { publishNotes, saveNotesDraft } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/support/board'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, valued } from '#tests/support/factories'
-import { deliver, mailbox, queued } from '#tests/support/mails'
+import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/integration/support/board'
+import { deliver, mailbox, queued } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, valued } from '#tests/support/community/factories'
 
 /** A closed board with these topics, and Mo as the event's moderator. */
 async function aClosedBoard(topics: string[]) {

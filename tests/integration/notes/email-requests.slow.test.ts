@@ -16,11 +16,11 @@ import {
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { changeAddress } from '#tests/support/change-address'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, mailbox, queued, tokenIn } from '#tests/support/mails'
-import { waitingForLocks } from '#tests/support/statements'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { deliver, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { waitingForLocks } from '#tests/integration/support/statements'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const gus = 'gus@example.org'
 const sent = async () => (await queued()).filter((mail) => /^(?:notes-sent|event-thanks) /.test(mail))

@@ -6,8 +6,8 @@ import type { Event } from '#lib/db/generated/client'
 import { getFeed, getSitemap } from '#lib/notes/feeds/queries'
 import { toAtom, toJsonFeed } from '#lib/notes/feeds/view'
 import { markNotesUnpublished } from '#lib/notes/store'
-import { anEvent, day, fromNow } from '#tests/support/factories'
-import { aPaper, notesOn, rewrite } from '#tests/support/mentions'
+import { aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
+import { anEvent, day, fromNow } from '#tests/support/community/factories'
 
 const tree = { type: 'root', children: [{ type: 'element', tagName: 'h2', properties: {}, children: [] }] }
 const notes = (eventId: string, status: 'draft' | 'published') =>

@@ -5,11 +5,11 @@ import { db, transaction } from '#lib/db/client'
 import { draftNotesFromBoard, updateNotesDraft } from '#lib/notes/editing/commands-draft-from-board'
 import { textOfMissingItem, withMissingItems } from '#lib/notes/text/rules-missing-board-items'
 import { savePersonNameAndTimeZone } from '#lib/people/person/store'
-import { accepted, run } from '#tests/support/board'
-import { aRunningMeeting } from '#tests/support/drafted-meeting'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { fromNow, hour } from '#tests/support/factories'
-import { deliver, jobs, mailbox } from '#tests/support/mails'
+import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
+import { accepted, run } from '#tests/integration/support/board'
+import { deliver, jobs, mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { fromNow, hour } from '#tests/support/community/factories'
 
 type Meeting = Awaited<ReturnType<typeof aRunningMeeting>>
 

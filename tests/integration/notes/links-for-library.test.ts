@@ -7,9 +7,9 @@ import { addLinkOfNotes, countLinksToReview, getLinksOfNotes } from '#lib/notes/
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { suggestionBody } from '#lib/resources/library/schema'
 import { suggestResource } from '#lib/resources/suggestions/suggestions'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { hideOnBoard, notesOn } from '#tests/support/mentions'
-import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
+import { hideOnBoard, notesOn } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { aWebServer, onlyLoopback } from '#tests/support/network/web-pages'
 
 let olga: Member
 

@@ -9,7 +9,7 @@ import { upsertManyNotes } from '#lib/notes/editing/commands-with-history'
 import { notesMailBlocks } from '#lib/notes/emails/mail-requested-notes'
 import { readEventWithNotes } from '#lib/notes/store'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
-import { anEvent, day, fromNow, hour } from '#tests/support/factories'
+import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 
 /** An event called "Coffee chat" that ended so many days ago, with these published notes. */
 async function aChat(days: number, markdown: string) {

@@ -6,8 +6,8 @@ import { linksIn } from '#lib/markdown/wiki'
 import { getNeighborMeetings } from '#lib/notes/queries-neighbors'
 import { addLinksToLibraryEntries } from '#lib/notes/topics/queries-library-links'
 import { getOtherDiscussions } from '#lib/notes/topics/queries-other-discussions'
-import { aPaper, hideOnBoard, notesOn } from '#tests/support/mentions'
-import { statementsOf } from '#tests/support/statements'
+import { aPaper, hideOnBoard, notesOn } from '#tests/integration/support/mentions'
+import { statementsOf } from '#tests/integration/support/statements'
 
 const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 const unpublish = ({ id }: { id: string }) => db().notes.update({ where: { eventId: id }, data: { status: 'draft' } })

@@ -7,9 +7,9 @@ import { autosaveText, getTextHistory } from '#lib/notes/editing/autosave-and-hi
 import { publishNotes, saveNotes, saveNotesDraft, unpublishNotes } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
-import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { aClosedMeeting, aMeeting } from '#tests/integration/support/closed-meeting'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 /** A draft from a closed board, with Nora as the note-taker whom an organizer chose. */
 async function aDraft() {

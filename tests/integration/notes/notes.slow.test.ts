@@ -6,8 +6,8 @@ import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { getPastMeetingsPage } from '#lib/notes/queries-list'
-import { accepted, aMember, run } from '#tests/support/board'
-import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
+import { accepted, aMember, run } from '#tests/integration/support/board'
+import { aClosedMeeting, aMeeting } from '#tests/integration/support/closed-meeting'
 
 const markdownOf = async () => (await db().notes.findFirst())?.markdown
 

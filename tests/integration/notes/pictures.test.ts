@@ -14,9 +14,9 @@ import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { notesBody } from '#lib/notes/schema'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { createEntry, saveEntry } from '#lib/resources/library/commands-library-pages'
-import { aMeeting } from '#tests/support/closed-meeting'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { anEntry } from '#tests/support/organize-commands-library'
+import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { anEntry } from '#tests/integration/support/organize-commands-library'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 const png = Uint8Array.from(
   await sharp({ create: { width: 60, height: 40, channels: 3, background: 'red' } })

@@ -14,11 +14,21 @@ import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-boar
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
 import { getFeed } from '#lib/notes/feeds/queries'
 import { getNotes } from '#lib/notes/queries'
-import { aBoard, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
-import { aMeeting } from '#tests/support/closed-meeting'
-import { fromNow, hour } from '#tests/support/factories'
-import { deliver } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
+import {
+  aBoard,
+  accepted,
+  aGuest,
+  aMember,
+  aTopic,
+  codeOf,
+  run,
+  stranger,
+  watch,
+} from '#tests/integration/support/board'
+import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { deliver } from '#tests/integration/support/mails'
+import { fromNow, hour } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 // @essential because it tests who may see the notes.
 

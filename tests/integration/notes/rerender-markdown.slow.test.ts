@@ -6,9 +6,9 @@ import { newId } from '#lib/ids'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { rerenderAllStoredMarkdown, textTables } from '#lib/notes/rerender-markdown'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { anEvent } from '#tests/support/factories'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { anEvent } from '#tests/support/community/factories'
 
 const treeOf = (markdown: string) => asPrismaJson(renderMarkdownOrThrow(markdown).tree)
 

@@ -12,9 +12,9 @@ import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/com
 import { emailNotesToGuests } from '#lib/notes/emails/commands'
 import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedback } from '#lib/notes/feedback/feedback'
 import { optOutOfEmails } from '#lib/people/subscriptions/store'
-import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
-import { aSubscriber } from '#tests/support/three-events'
+import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const thanked = async () => (await queued()).filter((mail) => mail.startsWith('event-thanks'))
 const markdown = '## Clocks\n\n- They **drift**.'

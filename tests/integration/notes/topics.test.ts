@@ -9,8 +9,8 @@ import { getPastMeetingsPage } from '#lib/notes/queries-list'
 import { getTopic } from '#lib/notes/topics/queries'
 import { getNotesForApi, getTopicForApi, listNotesForApi, listTopicsForApi } from '#lib/notes/topics/queries-api'
 import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
+import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const url = 'https://example.org/tail'
 const topicAt = (eventSlug: string, slug: string) => getTopic(visitor, { eventSlug, slug })

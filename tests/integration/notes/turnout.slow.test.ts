@@ -5,10 +5,10 @@ import type { Event, Person, Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { getTopicCount, getTurnout } from '#lib/notes/feedback/turnout'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import * as board from '#tests/support/board'
-import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
-import { meetingRow } from '#tests/support/meeting'
-import { statementsOf } from '#tests/support/statements'
+import * as board from '#tests/integration/support/board'
+import { statementsOf } from '#tests/integration/support/statements'
+import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/community/factories'
+import { meetingRow } from '#tests/support/community/meeting'
 
 const ago = (days: number) => ({ startsAt: fromNow(-days * day), endsAt: fromNow(-days * day + hour) })
 const held = (days: number, change: Partial<Prisma.EventUncheckedCreateInput> = {}) =>

@@ -22,9 +22,9 @@ import type { TextRef } from '#lib/notes/editing/rules'
 import { textRefOfLibraryPage } from '#lib/notes/editing/view-library-page-ref'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/library/commands-library-pages'
-import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { anEntry } from '#tests/support/organize-commands-library'
+import { aClosedMeeting, aMeeting } from '#tests/integration/support/closed-meeting'
+import { anEntry } from '#tests/integration/support/organize-commands-library'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const start = 'One\n\nTwo\n\nThree'
 

@@ -10,11 +10,11 @@ import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/
 import { getCarryOversAndLastHighlights } from '#lib/notes/highlights/queries-from-earlier-events'
 import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { getLatestMeetings } from '#lib/notes/queries-list'
-import { aClosedMeeting } from '#tests/support/closed-meeting'
-import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
-import { seriesInput } from '#tests/support/series'
-import { statementsOf } from '#tests/support/statements'
+import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { statementsOf } from '#tests/integration/support/statements'
+import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const held = (date: string, change: object = {}) =>
   anEvent({ startsAt: new Date(`${date}T18:00:00Z`), endsAt: new Date(`${date}T19:00:00Z`), ...change })

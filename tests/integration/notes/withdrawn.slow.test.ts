@@ -8,8 +8,8 @@ import {
   getTextVersion,
   mergeTypedWithSavedText,
 } from '#lib/notes/editing/autosave-and-history'
-import { accepted } from '#tests/support/board'
-import { aRunningMeeting } from '#tests/support/drafted-meeting'
+import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
+import { accepted } from '#tests/integration/support/board'
 
 /** A draft with Zora's takeaway, and what an editor can read of its history. */
 async function aTakeaway() {

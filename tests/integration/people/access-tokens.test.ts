@@ -7,8 +7,8 @@ import { eventEditBody } from '#lib/events/edit/schema'
 import { addGuest, removeGuest } from '#lib/events/guests/commands'
 import { eventBody } from '#lib/events/schema'
 import { getAccessTokens, makeAccessToken, revokeAccessToken } from '#lib/people/account/access-tokens'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 const typed = {
   title: 'Coffee Chat',

@@ -10,8 +10,8 @@ import {
 } from '#lib/people/conduct-reports'
 import { reportAnswer, reportBody } from '#lib/people/schema-conduct-reports'
 import { workers } from '#lib/wire'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, queued } from '#tests/support/mails'
+import { deliver, mailbox, queued } from '#tests/integration/support/mails'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const what = 'Somebody shouted at somebody.'
 

@@ -5,9 +5,18 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { cancelAddressChange, confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
 import { getAddressChangePageData, getPendingAddressChange } from '#lib/people/account/queries'
 import { createSession } from '#lib/people/person/store'
-import { aMember, anEvent, aPerson, aRequest, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, queued, tokenIn, wordsOf } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox, queued, tokenIn, wordsOf } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import {
+  aMember,
+  anEvent,
+  aPerson,
+  aRequest,
+  codeOf,
+  fromNow,
+  linkOf,
+  valued,
+} from '#tests/support/community/factories'
 
 const old = 'ana@example.org'
 const next = 'ana@new.example.org'

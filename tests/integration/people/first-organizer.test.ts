@@ -6,8 +6,8 @@ import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink } from '#lib/people/commands'
 import { ensureFirstOrganizer, makeOrganizer } from '#lib/people/manage/commands-make-organizer'
 import { getPersonBySignInLink } from '#lib/people/queries'
-import { aPerson, codeOf, fromNow, valued } from '#tests/support/factories'
-import { outbox } from '#tests/support/mails'
+import { outbox } from '#tests/integration/support/mails'
+import { aPerson, codeOf, fromNow, valued } from '#tests/support/community/factories'
 
 const organizers = async () =>
   (await db().person.findMany({ where: { role: 'organizer' }, orderBy: { email: 'asc' } })).map(({ email }) => email)

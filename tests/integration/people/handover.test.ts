@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { setRole } from '#lib/people/commands'
 import { createSite, readSite } from '#lib/site/store'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
+import { queued } from '#tests/integration/support/mails'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 async function twoOrganizers() {
   const [olga, noor] = [await aMember('Olga', 'organizer'), await aMember('Noor', 'organizer')]

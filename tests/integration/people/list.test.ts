@@ -8,8 +8,8 @@ import { peopleQuery } from '#lib/people/manage/schema'
 import { getAccountAndSubscription } from '#lib/people/queries'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { queued } from '#tests/support/mails'
+import { queued } from '#tests/integration/support/mails'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 
 function aSubscriber(email: string, name: string | null, endedAt: Date | null = null) {
   const agreed = { source: 'import', askedAt: new Date(), confirmedAt: new Date() }

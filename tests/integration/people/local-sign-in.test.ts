@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
-import { aMember } from '#tests/support/factories'
+import { aMember } from '#tests/support/community/factories'
 import SignInPage from '../../../app/local/sign-in/[role]/page.tsx'
 
 /** The page of a sign-in link that `npm start` prints. */

@@ -27,11 +27,21 @@ import {
   withdrawSubscriptionRequest,
 } from '#lib/people/subscriptions/commands'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { changeAddress } from '#tests/support/change-address'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
-import { closeSite } from '#tests/support/members-only'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import {
+  aMember,
+  anEvent,
+  aPerson,
+  codeOf,
+  day,
+  fromNow,
+  hour,
+  linkOf,
+  valued,
+} from '#tests/support/community/factories'
+import { closeSite } from '#tests/support/community/members-only'
 
 const stranger = 'sam@elsewhere.example.org'
 const admits = (email: string) => mayJoin(db(), email)

@@ -8,8 +8,8 @@ import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queri
 import { offerStates } from '#lib/people/offers/view'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 let olga: Member
 let ole: Member

@@ -11,8 +11,8 @@ import { offerTokenScope } from '#lib/people/offers/rules'
 import { type OfferInput, offerBody } from '#lib/people/offers/schema'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { workers } from '#lib/wire'
-import { aMember, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, type Message, mailbox, outbox, queued } from '#tests/support/mails'
+import { deliver, type Message, mailbox, outbox, queued } from '#tests/integration/support/mails'
+import { aMember, aPerson, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 
 const typed = {
   kind: 'speaker',

@@ -8,9 +8,9 @@ import { assignModerator } from '#lib/events/roles/moderators'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { peopleQuery } from '#lib/people/manage/schema'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
-import { invitations } from '#tests/support/invitations'
-import { deliver, mailbox } from '#tests/support/mails'
+import { invitations } from '#tests/integration/support/invitations'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/community/factories'
 
 const wish = (change: object = {}) => peopleQuery.parse(change)
 

@@ -4,9 +4,9 @@ import { actorOfCookieHeader, renewedSessionCookie, sessionCookie } from '#lib/a
 import { db } from '#lib/db/client'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
 import { createSession, deleteSessions, setPersonRole } from '#lib/people/person/store'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
-import { deliver, mailbox } from '#tests/support/mails'
+import { deliver, mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 async function signedIn(role: 'member' | 'organizer' = 'member') {
   const member = await aMember('Ana', role)

@@ -5,8 +5,8 @@ import { getPeople } from '#lib/events/organize/queries-people'
 import { newId } from '#lib/ids'
 import { addOrganizer, setRole, signInByProvider } from '#lib/people/commands'
 import { makeOrganizer } from '#lib/people/manage/commands-make-organizer'
-import { anEvent, aRequest, valued } from '#tests/support/factories'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { anEvent, aRequest, valued } from '#tests/support/community/factories'
 
 async function aMember(name: string, role: 'member' | 'organizer'): Promise<Member> {
   const person = { id: newId(), name, email: `${name.toLowerCase()}@example.org`, role, timeZone: null }

@@ -6,7 +6,7 @@ import { submitOffer } from '#lib/people/offers/commands'
 import { getOffer, getOffers } from '#lib/people/offers/queries'
 import { offerBody, offerListQuery } from '#lib/people/offers/schema'
 import { labeledAnswersOf } from '#lib/people/offers/view-forms'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/community/factories'
 
 let olga: Member
 

@@ -25,9 +25,9 @@ import { makeInvitationCookie } from '#lib/http/invitation-cookie'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { getOwnData } from '#lib/privacy/queries'
-import { accepted, run, watch } from '#tests/support/board'
-import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/factories'
-import { timesIn } from '#tests/support/invited-people'
+import { accepted, run, watch } from '#tests/integration/support/board'
+import { timesIn } from '#tests/integration/support/invited-people'
+import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 // Several people use one browser, one after the other.
 

@@ -8,8 +8,8 @@ import { requestSignIn, signInByCode, signInByLink, signOut, signOutEverywhere }
 import { makeOrganizer } from '#lib/people/manage/commands-make-organizer'
 import { signInTokenScope } from '#lib/people/person/rules'
 import { getPersonBySignInLink, getSignInRequest } from '#lib/people/queries'
-import { aMember, anEvent, aPerson, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
-import { codeIn, deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
+import { codeIn, deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, aPerson, codeOf, fromNow, linkOf, valued } from '#tests/support/community/factories'
 
 const ana = 'ana@example.org'
 const laptop = 'the laptop'

@@ -4,10 +4,10 @@ import { getSubscribersCsv } from '#lib/export/queries'
 import { saveProfile } from '#lib/people/commands'
 import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
-import { asText, exported } from '#tests/support/community'
-import { aMember, aPerson, valued } from '#tests/support/factories'
-import { deliver, mailbox, tokenIn } from '#tests/support/mails'
-import { aSubscriber } from '#tests/support/three-events'
+import { asText, exported } from '#tests/integration/support/community'
+import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { aMember, aPerson, valued } from '#tests/support/community/factories'
 
 async function imported(mailbox: string, name: string) {
   const { id } = await aSubscriber(mailbox)

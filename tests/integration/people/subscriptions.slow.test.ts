@@ -27,9 +27,9 @@ import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { getOwnData } from '#lib/privacy/queries'
-import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
-import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 
 const ana = 'ana@example.org'
 const everyone = subscribersQuery.parse({})

@@ -5,7 +5,7 @@ import { setPersonTags } from '#lib/people/manage/commands-person-tags'
 import { peopleQuery, tagsBody } from '#lib/people/manage/schema'
 import { getPersonDetails } from '#lib/people/queries'
 import { getOwnData } from '#lib/privacy/queries'
-import { aMember, codeOf, valued } from '#tests/support/factories'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const typed = (personId: string, tags: string) => tagsBody.parse({ personId, tags })
 

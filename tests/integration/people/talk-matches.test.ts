@@ -5,8 +5,8 @@ import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-manage-offers'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { deliver, mailbox, wordsOf } from '#tests/support/mails'
+import { deliver, mailbox, wordsOf } from '#tests/integration/support/mails'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 let olga: Member
 

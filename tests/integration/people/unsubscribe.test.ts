@@ -9,8 +9,8 @@ import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/peo
 import { getUnsubscribePageData, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { changeAddress } from '#tests/support/change-address'
-import { aMember, day, fromNow, valued } from '#tests/support/factories'
+import { changeAddress } from '#tests/integration/support/change-address'
+import { aMember, day, fromNow, valued } from '#tests/support/community/factories'
 
 const moved = 'new@example.org'
 let olga: Member

@@ -5,7 +5,7 @@ import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { publishTalkTopic } from '#lib/people/offers/commands-manage-offers'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
-import { aMember, codeOf, fromNow, valued } from '#tests/support/factories'
+import { aMember, codeOf, fromNow, valued } from '#tests/support/community/factories'
 
 async function aWish(topic: string, age = 0, side = 'learn'): Promise<string> {
   const id = newId()

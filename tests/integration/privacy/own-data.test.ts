@@ -5,9 +5,9 @@ import { assignModerator } from '#lib/events/roles/moderators'
 import { setRole } from '#lib/people/commands'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { accepted, run } from '#tests/support/board'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { aLife, claimOf } from '#tests/support/life'
+import { accepted, run } from '#tests/integration/support/board'
+import { aLife, claimOf } from '#tests/integration/support/life'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 const leave = (actor: Member) => deleteOwnAccount(actor, { email: actor.email, words: false })
 

@@ -15,7 +15,7 @@ import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/person/store'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
-import { anEvent, aPerson, fromNow } from '#tests/support/factories'
+import { anEvent, aPerson, fromNow } from '#tests/support/community/factories'
 
 afterAll(closeRateLimiters)
 

@@ -6,8 +6,8 @@ import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { valued } from '#tests/support/factories'
-import { aLife } from '#tests/support/life'
+import { aLife } from '#tests/integration/support/life'
+import { valued } from '#tests/support/community/factories'
 
 it('downloads every column of an RSVP, and why an organizer canceled it', async () => {
   const { olga, ana, event } = await aLife()

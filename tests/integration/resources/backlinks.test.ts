@@ -11,8 +11,8 @@ import {
   getResourcePage,
   getSiteTextsWithResolvedLinks,
 } from '#lib/resources/mentions/queries'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper, notesOn } from '#tests/support/mentions'
+import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 const url = 'https://example.org/tail'
 const described = (summary: string) => ({ summary, summaryTree: asPrismaJson(renderMarkdownOrThrow(summary).tree) })

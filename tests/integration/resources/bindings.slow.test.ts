@@ -22,12 +22,12 @@ import {
 } from '#lib/resources/mentions/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { seedEmptySite } from '#lib/sample/seed'
-import { exported } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { exported } from '#tests/integration/support/community'
+import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 
 type Made = { id: string; slug: string }
 

@@ -7,8 +7,8 @@ import { createEntry, saveEntry } from '#lib/resources/library/commands-library-
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { getEntry, getEntryForEditor, getResourceForEditor, listEntries } from '#lib/resources/queries'
 import { getLibrary } from '#lib/resources/queries-library'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { anEntry, aResource } from '#tests/support/organize-commands-library'
+import { anEntry, aResource } from '#tests/integration/support/organize-commands-library'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const gone = '00000000-0000-4000-8000-000000000000'
 

@@ -15,9 +15,9 @@ import { getResourceForEditor } from '#lib/resources/queries'
 import { getLibrary, getPossibleDuplicates, getResourceById } from '#lib/resources/queries-library'
 import { seedEmptySite } from '#lib/sample/seed'
 import { filterListBySearch } from '#lib/search/queries'
-import { exported } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { aMember, valued } from '#tests/support/factories'
+import { exported } from '#tests/integration/support/community'
+import { aMember, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 
 // Takes each key of `resourceBody` through every place that has to know it. docs/recipes.md names those places.
 

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { getLibraryFirstPage } from '#lib/resources/first-page'
 import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
-import { aPage, aPaper, hideOnBoard, notesOn } from '#tests/support/mentions'
+import { aPage, aPaper, hideOnBoard, notesOn } from '#tests/integration/support/mentions'
 
 const urlOf = (name: string) => `https://example.org/${name}`
 const papers = (...names: string[]) => Array.fromAsync(names, (name) => aPaper(name, urlOf(name)))

@@ -8,8 +8,8 @@ import type { LibraryFilters } from '#lib/resources/library/view-library'
 import { findLinkTargets } from '#lib/resources/mentions/store'
 import { getLibrary, getMostUsedTags, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
 import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-bulk-add'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper, notesOn } from '#tests/support/mentions'
+import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 let olga: Member
 

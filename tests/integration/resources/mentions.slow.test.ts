@@ -15,10 +15,10 @@ import {
   mergeMentions,
   readNormalizedUrlKeys,
 } from '#lib/resources/mentions/store'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { anEvent } from '#tests/support/factories'
-import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
-import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
+import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { anEvent } from '#tests/support/community/factories'
 
 const url = 'https://example.org/tail'
 

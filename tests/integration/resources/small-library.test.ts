@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { ResourceFields } from '#lib/resources/library/rules-fields'
 import { getLibrary, getRecommendedBooks, getResources } from '#lib/resources/queries-library'
 import { getTag, getTagPage } from '#lib/resources/tags/tags'
-import { aPaper, notesOn } from '#tests/support/mentions'
+import { aPaper, notesOn } from '#tests/integration/support/mentions'
 
 const urlOf = (title: string) => `https://example.org/${title}`
 const titlesOf = (items: readonly { title: string }[]) => items.map(({ title }) => title)

@@ -9,10 +9,10 @@ import { createEntry, saveEntry } from '#lib/resources/library/commands-library-
 import { entryBody, resourceBody, suggestionBody } from '#lib/resources/library/schema'
 import { getLibrary } from '#lib/resources/queries-library'
 import { seedEmptySite } from '#lib/sample/seed'
-import { asText, exported } from '#tests/support/community'
-import { resetDatabase } from '#tests/support/database'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { notesOn } from '#tests/support/mentions'
+import { asText, exported } from '#tests/integration/support/community'
+import { notesOn } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 
 let olga: Member
 

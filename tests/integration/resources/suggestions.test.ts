@@ -19,9 +19,9 @@ import {
   suggestResource,
 } from '#lib/resources/suggestions/suggestions'
 import { searchSite } from '#lib/search/queries'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { aPaper, notesOn } from '#tests/support/mentions'
-import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
+import { aPaper, notesOn } from '#tests/integration/support/mentions'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { aWebServer, onlyLoopback } from '#tests/support/network/web-pages'
 
 let olga: Member
 let mia: Member

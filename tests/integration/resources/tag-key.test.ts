@@ -7,8 +7,8 @@ import { tagsBody } from '#lib/people/manage/schema'
 import { mergeResourceFields, withEmptyResourceFields } from '#lib/resources/library/rules-fields'
 import { tagKey } from '#lib/tag-key'
 import { tagList } from '#lib/text'
-import { valued } from '#tests/support/factories'
-import { uploadOf } from '#tests/support/imports'
+import { valued } from '#tests/support/community/factories'
+import { uploadOf } from '#tests/support/text/imports'
 
 const spellings = ['Peer to peer', 'peer-to-peer', 'PEER / TO / PEER', 'cafe', 'café']
 const distinct = ['Peer to peer', 'cafe', 'café']

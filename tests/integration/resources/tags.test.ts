@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { decodePathParam, paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { fillInTagDefinitions, getTag, getTagPage, getTags } from '#lib/resources/tags/tags'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper, notesOn } from '#tests/support/mentions'
+import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const uses = async () => Object.fromEntries((await getTags(visitor)).tags.map(({ key, uses }) => [key, uses]))
 

@@ -9,8 +9,8 @@ import { deleteTag, saveTag } from '#lib/resources/tags/commands'
 import { type TagInput, tagBody } from '#lib/resources/tags/schema'
 import { getIsDeletedTag, getTag, getTags } from '#lib/resources/tags/tags'
 import { searchSite } from '#lib/search/queries'
-import { aMember, codeOf, valued } from '#tests/support/factories'
-import { aPage, aPaper } from '#tests/support/mentions'
+import { aPage, aPaper } from '#tests/integration/support/mentions'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 let olga: Member
 

@@ -16,10 +16,10 @@ import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-even
 import { seedEmptySite } from '#lib/sample/seed'
 import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/setup-checklist'
 import { getSite, getSiteTexts } from '#lib/site/queries'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { openSample } from '#tests/support/filled-sites'
-import { deliver, jobs } from '#tests/support/mails'
-import { allowLog } from '#tests/support/strict-log'
+import { openSample } from '#tests/integration/support/filled-sites'
+import { deliver, jobs } from '#tests/integration/support/mails'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('could not back up the sample')
 

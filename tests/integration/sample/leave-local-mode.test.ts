@@ -16,9 +16,9 @@ import { setUpCommunity } from '#lib/sample/community-setup'
 import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
 import { newCommunity } from '#lib/sample/schema'
 import { createSite } from '#lib/site/store'
-import { runDueJobs } from '#tests/support/due-jobs'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
-import { mailbox } from '#tests/support/mails'
+import { mailbox } from '#tests/integration/support/mails'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
 it.each(['kept', 'expired'])(
   'counts invitations in the local mailbox as not sent, with their records %s',

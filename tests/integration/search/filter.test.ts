@@ -5,7 +5,7 @@ import { getEventsPage } from '#lib/events/lists/queries'
 import { newId } from '#lib/ids'
 import { getLibrary } from '#lib/resources/queries-library'
 import { filterListBySearch } from '#lib/search/queries'
-import { aMeeting } from '#tests/support/closed-meeting'
+import { aMeeting } from '#tests/integration/support/closed-meeting'
 
 async function addLibrary(): Promise<void> {
   const add = (title: string, kind: string) => {

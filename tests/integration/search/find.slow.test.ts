@@ -3,9 +3,9 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { searchSite } from '#lib/search/queries'
-import { accepted, aGuest, aTopic, codeOf, run } from '#tests/support/board'
-import { aMeeting } from '#tests/support/closed-meeting'
-import { anEvent } from '#tests/support/factories'
+import { accepted, aGuest, aTopic, codeOf, run } from '#tests/integration/support/board'
+import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { anEvent } from '#tests/support/community/factories'
 
 const find = async (typed: string, page = 1) => accepted(await searchSite(visitor, typed, page))
 const titles = async (typed: string) => (await find(typed)).results.map(({ title }) => title)

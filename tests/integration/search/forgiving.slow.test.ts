@@ -9,8 +9,8 @@ import { seedEmptySite } from '#lib/sample/seed'
 import { filterListBySearch, findSearchWithoutFilters, searchSite } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveSiteText } from '#lib/site/store'
-import { accepted } from '#tests/support/board'
-import { aClosedMeeting } from '#tests/support/closed-meeting'
+import { accepted } from '#tests/integration/support/board'
+import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
 
 const now = new Date('2026-12-25T20:00:00Z')
 const find = async (typed: string) => searchAnswer.parse(accepted(await searchSite(visitor, typed, 1, now)))

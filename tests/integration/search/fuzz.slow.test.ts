@@ -4,8 +4,8 @@ import { visitor } from '#lib/auth/actor'
 import { searchSite } from '#lib/search/queries'
 import { similarityKeywordsOf } from '#lib/search/rules-title-similarity'
 import { createHighlightMatcher, markMatches } from '#lib/search/view'
-import { anEvent, codeOf } from '#tests/support/factories'
-import { damaged, fuzz } from '#tests/support/fuzz'
+import { anEvent, codeOf } from '#tests/support/community/factories'
+import { damaged, fuzz } from '#tests/support/text/fuzz'
 
 const samples = [
   'raft "leader election" -paxos',

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
 import { seedSample } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
-import { accepted } from '#tests/support/board'
+import { accepted } from '#tests/integration/support/board'
 import { askedAt, halfRemembered } from './half-remembered.ts'
 
 async function firstThree(typed: string, now: Date): Promise<string[]> {

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { searchSite } from '#lib/search/queries'
-import { accepted, aTopic } from '#tests/support/board'
-import { aMeeting } from '#tests/support/closed-meeting'
-import { anEvent } from '#tests/support/factories'
-import { aPaper, notesOn, rewrite } from '#tests/support/mentions'
+import { accepted, aTopic } from '#tests/integration/support/board'
+import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
+import { anEvent } from '#tests/support/community/factories'
 
 const find = async (typed: string) => accepted(await searchSite(visitor, typed)).results
 const hrefs = async (typed: string) => (await find(typed)).map(({ href }) => href)

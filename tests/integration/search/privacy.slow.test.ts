@@ -6,8 +6,8 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { searchSite } from '#lib/search/queries'
-import { accepted, aGuest, aMember, aTopic, run, stranger } from '#tests/support/board'
-import { aClosedMeeting, actorOf, aMeeting } from '#tests/support/closed-meeting'
+import { accepted, aGuest, aMember, aTopic, run, stranger } from '#tests/integration/support/board'
+import { aClosedMeeting, actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
 
 /** The kinds found by a visitor, a member, a moderator of the event, and an organizer; also with a typo, and by date. */
 async function foundBy(meeting: Awaited<ReturnType<typeof aMeeting>>, typed: string): Promise<string[]> {

@@ -3,8 +3,8 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { searchSite } from '#lib/search/queries'
 import { normalizeSearchText } from '#lib/search/rules-words'
-import { valued } from '#tests/support/factories'
-import { aPaper } from '#tests/support/mentions'
+import { aPaper } from '#tests/integration/support/mentions'
+import { valued } from '#tests/support/community/factories'
 
 it('folds every character alike in SQL and TypeScript', async () => {
   const characters = Array.from({ length: 0xffff }, (_, at) => String.fromCharCode(at + 1)).filter((one) =>

@@ -9,8 +9,8 @@ import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
 import { getFrequentTopics, getSimilarTopics } from '#lib/notes/topics/queries-similar-topics'
-import { aBoard, accepted, aGuest, aMember, aTopic, run } from '#tests/support/board'
-import { actorOf, aMeeting } from '#tests/support/closed-meeting'
+import { aBoard, accepted, aGuest, aMember, aTopic, run } from '#tests/integration/support/board'
+import { actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
 import { GET } from '../../../app/api/boards/[boardId]/similar/route.ts'
 
 const here = async (boardId: string, typed: string) => {

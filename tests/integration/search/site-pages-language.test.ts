@@ -5,7 +5,7 @@ import { defaultLanguage, setSiteLanguage, testLanguage } from '#lib/language'
 import { searchSite } from '#lib/search/queries'
 import { loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 async function expectConductFoundAs(title: string): Promise<void> {
   const { results, similar } = valued(await searchSite(visitor, title))

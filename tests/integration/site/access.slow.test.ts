@@ -6,7 +6,7 @@ import { newCommunity } from '#lib/sample/schema'
 import { saveSiteSettings } from '#lib/site/commands'
 import { getMemberDomains, getSite } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/community/factories'
 
 const form = { revision: 0, name: 'Tea Chat', timeZone: 'Europe/Berlin' }
 const domainsOf = (memberDomains: string) => siteSettings.safeParse({ ...form, memberDomains })

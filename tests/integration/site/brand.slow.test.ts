@@ -10,7 +10,7 @@ import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 import { GET as getPreview } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
 import { GET as getCover } from '../../../app/covers/[eventId]/route.ts'
 

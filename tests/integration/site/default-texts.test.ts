@@ -9,7 +9,7 @@ import { newCommunity } from '#lib/sample/schema'
 import { saveSiteSettings } from '#lib/site/commands'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/community/factories'
 
 afterEach(() => setSiteLanguage('en-US'))
 

@@ -6,7 +6,7 @@ import { siteLanguage } from '#lib/language'
 import { saveSiteSettings } from '#lib/site/commands'
 import { siteSettings } from '#lib/site/schema'
 import { compareText } from '#lib/unicode'
-import { aMember, valued } from '#tests/support/factories'
+import { aMember, valued } from '#tests/support/community/factories'
 
 const save = async (fields: object) =>
   valued(

@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/pages/queries'
 import type { EventPageView } from '#lib/events/view'
 import { defaultSite } from '#lib/site/view-default-site'
-import { anEvent } from '#tests/support/factories'
+import { anEvent } from '#tests/support/community/factories'
 
 const site = { ...defaultSite, tagline: 'We talk.' }
 const times = { startsAt: '2999-09-23T18:00:00Z', endsAt: '2999-09-23T19:00:00Z', overAt: '2999-09-23T19:00:00Z' }

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { newId } from '#lib/ids'
 import { prepareLogo } from '#lib/site/queries-logo'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 const organizer: Actor = {
   kind: 'member',

@@ -23,9 +23,9 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { createSite, saveAccessSettings, saveSiteText } from '#lib/site/store'
 import type { SiteAccess } from '#lib/site/view'
-import { aMember, anEvent, aRequest, day, fromNow, hour, valued } from '#tests/support/factories'
-import { aPage } from '#tests/support/mentions'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
+import { aPage } from '#tests/integration/support/mentions'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 // The pages that stay open on a site for members only.
 

@@ -24,10 +24,10 @@ import { getWebhooks } from '#lib/site/webhooks/queries'
 import { webhookBody } from '#lib/site/webhooks/schema'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import { workers } from '#lib/wire'
-import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
-import { jobs } from '#tests/support/mails'
-import { actByRsvpLink } from '#tests/support/rsvp-link'
-import { allowLog } from '#tests/support/strict-log'
+import { jobs } from '#tests/integration/support/mails'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a webhook did not take a message', 'Failed task')
 

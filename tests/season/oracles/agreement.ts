@@ -13,7 +13,7 @@ import { invitationTokens } from '#tests/season/inbox'
 import { countHeads, isClosed, meetingOf } from '#tests/season/meetings'
 import { wordsIn } from '#tests/season/words'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
-import { valued } from '#tests/support/factories'
+import { valued } from '#tests/support/community/factories'
 
 /** Queries and emails agree with each other, and with what happened. */
 export async function* agreement(evidence: Evidence): AsyncIterable<Breach> {

@@ -14,7 +14,7 @@ import { standingOf } from '#tests/season/standing'
 import { isAppointed, type User } from '#tests/season/users'
 import { isHidden } from '#tests/season/who-may-see'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
-import { day } from '#tests/support/factories'
+import { day } from '#tests/support/community/factories'
 
 type Viewer = { world: World; user: User; event: StoredEvent; page: BoardPage }
 

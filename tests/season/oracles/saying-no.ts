@@ -5,7 +5,7 @@ import type { Mail } from '#tests/season/inbox'
 import { meetingOf } from '#tests/season/meetings'
 import { hasActiveRsvp } from '#tests/season/users'
 import { isOver, labelOf, type Person, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
-import { day } from '#tests/support/factories'
+import { day } from '#tests/support/community/factories'
 
 /** Both ways to say no are listed alike, and a subscriber's no brings them the notes, once. */
 export async function* sayingNo({ world, events, delivered }: Evidence): AsyncIterable<Breach> {

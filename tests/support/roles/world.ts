@@ -5,10 +5,10 @@ import { expect } from '@playwright/test'
 import { encode } from 'next-auth/jwt'
 import { Pool } from 'pg'
 import { formatTimeboxes } from '#lib/site/rules-timeboxes'
-import { fingerprint, siteDatabase } from '#tests/support/dump'
-import { meetingRow } from '#tests/support/meeting'
+import { meetingRow } from '#tests/support/community/meeting'
+import { fingerprint, siteDatabase } from '#tests/support/database/dump'
+import { insertions, type TableRow } from '#tests/support/database/rows'
 import type { Role } from '#tests/support/roles/roles'
-import { insertions, type TableRow } from '#tests/support/rows'
 
 type Meeting = { id: string; slug: string; title: string }
 

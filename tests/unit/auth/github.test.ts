@@ -6,7 +6,7 @@ import { finishOAuth, readPendingSignIn, startOAuth } from '#lib/auth/oauth'
 import type { SignInProvider } from '#lib/env'
 import { log } from '#lib/log'
 import { checkProviderProfile } from '#lib/people/rules-sign-in-providers'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 // The answers are those of GitHub's documentation: "Authorizing OAuth apps", "Get the authenticated user", "List email
 // addresses for the authenticated user" and "Troubleshooting OAuth app access token request errors".

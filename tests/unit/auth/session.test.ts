@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { sessionCookie, sessionIdFromCookie } from '#lib/auth/session'
 import { sessionCookieSeconds } from '#lib/auth/session-length'
 import { newId } from '#lib/ids'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['Date'] }))
 afterEach(() => vi.useRealTimers())

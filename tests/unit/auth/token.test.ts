@@ -4,7 +4,7 @@ import { signWithSiteKey } from '#lib/auth/site-key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
 import { linkToken } from '#lib/text'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 const scope: TokenScope = { purpose: 'rsvp', subject: 'an event ana@example.org', generation: 2 }
 const now = new Date('2026-11-20T12:00:00Z')

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
-import { withoutWords } from '#tests/support/replay'
+import { withoutWords } from '#tests/support/board/replay'
 import {
   act,
   answer,

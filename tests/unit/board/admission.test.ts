@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { admissionCode, isAdmissionCode } from '#lib/board/write/admission-code'
 import { newShortCode } from '#lib/ids'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 import { aBoard, act, answer, by, type CommandDraft, site } from '#tests/unit/board/boards'
 
 const guest = { type: 'join', participantId: 'new', personId: null, name: 'New' } as const

@@ -5,7 +5,7 @@ import { boardCommand } from '#lib/board/model/schema'
 import { accessTo } from '#lib/board/rules/rules'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
-import { servedDocument } from '#tests/support/openapi/served-document'
+import { servedDocument } from '#tests/unit/http/served-document'
 
 const types = boardCommand.options.map(({ shape }) => shape.type.value)
 

@@ -4,7 +4,7 @@ import { SYSTEM_COMMANDS, type SystemCommand } from '#lib/board/decide/people'
 import { type BoardEvent, withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard, type Settings } from '#lib/board/model/state'
-import type { LogRow } from '#tests/support/replay'
+import type { LogRow } from '#tests/support/board/replay'
 import { type CommandDraft, noon, site } from '#tests/unit/board/boards'
 import { actorOf, commandFor, type Try } from '#tests/unit/board/tries'
 

@@ -4,7 +4,7 @@ import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
 import { boardFromRows, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/board-row-mapping'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
-import { withoutWords } from '#tests/support/replay'
+import { withoutWords } from '#tests/support/board/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
-import { damaged, fuzz, promptly } from '#tests/support/fuzz'
-import { aReply, calendarIn } from '#tests/support/inbound'
+import { aReply, calendarIn } from '#tests/support/mail/inbound'
+import { damaged, fuzz, promptly } from '#tests/support/text/fuzz'
 
 const at = new Date('2027-01-07T10:00:00Z')
 const reply = calendarIn(

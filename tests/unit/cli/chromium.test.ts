@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { chromiumArgs, installedBrowserPaths } from '#tests/support/chromium'
+import { chromiumArgs, installedBrowserPaths } from '#tests/support/browser/chromium'
 
 const prefix = '--disable-features='
 

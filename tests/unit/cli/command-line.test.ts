@@ -3,7 +3,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { pretendSystem } from '#tests/support/pretend-system'
+import { pretendSystem } from '#tests/unit/support/pretend-system'
 import { accountNameOf, commandLineOf } from '../../../lib/cli/bootstrap/command-line.mjs'
 
 const installed = { home: '/srv/quorum', call: 'npx quorum' }

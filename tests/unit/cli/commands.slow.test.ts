@@ -4,7 +4,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { freePort } from '#tests/support/ports'
+import { freePort } from '#tests/support/network/ports'
 
 // @not-in-check because it takes about ten seconds or more.
 

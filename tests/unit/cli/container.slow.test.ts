@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { hasProgram, needs } from '#tests/support/needs'
-import { mayMount, smallDisk, withOwnMounts } from '#tests/support/own-mounts'
+import { hasProgram, needs } from '#tests/support/runner/needs'
+import { mayMount, smallDisk, withOwnMounts } from '#tests/unit/cli/own-mounts'
 
 // The image itself is built and run by .github/workflows/container.yml.
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { installWithApt } from '#tests/commands/testing/debian'
-import { needs } from '#tests/support/needs'
+import { needs } from '#tests/support/runner/needs'
 
 /** The commands that would run for this account. None of them does. */
 async function commandsFor({ uid, hasSudo }: { uid: number; hasSudo: boolean }): Promise<string[]> {

@@ -3,8 +3,8 @@ import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSy
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { largestBody } from '#lib/http/handler/body-limit'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { hasProgram, needs } from '#tests/support/needs'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { hasProgram, needs } from '#tests/support/runner/needs'
 
 const folder = resolve('lib/cli/deploy')
 const units = globSync('*.{service,timer}', { cwd: folder }).map((name) => resolve(folder, name))

@@ -6,8 +6,8 @@ import { checkCertificate, checkMailServer, checkPublicAddress } from '#lib/cli/
 import { checkDkim, checkDmarc, checkDomainRecord, checkSpf, type Dns } from '#lib/cli/checks/dns'
 import { printFindings } from '#lib/cli/checks/finding'
 import { checkMemory } from '#lib/cli/checks/machine'
-import { freePort } from '#tests/support/ports'
-import { startSmtp } from '#tests/support/smtp'
+import { startSmtp } from '#tests/support/mail/smtp'
+import { freePort } from '#tests/support/network/ports'
 
 /** A resolver that has these records, and fails with `code` for all others. */
 function dnsWith(records: Record<string, string[]>, code = 'ENOTFOUND'): Dns {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { needs } from '#tests/support/needs'
+import { needs } from '#tests/support/runner/needs'
 import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
 
 const file = String.raw`# a comment

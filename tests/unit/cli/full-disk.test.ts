@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { needs } from '#tests/support/needs'
-import { fillDisk, mayMount, smallDisk, withOwnMounts } from '#tests/support/own-mounts'
+import { needs } from '#tests/support/runner/needs'
+import { fillDisk, mayMount, smallDisk, withOwnMounts } from '#tests/unit/cli/own-mounts'
 
 const onFullDisk = (SCRIPT: string) =>
   withOwnMounts(`${smallDisk}; ${fillDisk}; QUORUM_DATA="$FOLDER" "$NODE" --input-type=module --eval "$SCRIPT"`, {

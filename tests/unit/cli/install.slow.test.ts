@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { runChildProgram } from '#lib/cli/command/run'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { optionsToPretend } from '#tests/support/pretend-system'
-import { serveLocally } from '#tests/support/serve-locally'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { serveLocally } from '#tests/unit/cli/serve-locally'
+import { optionsToPretend } from '#tests/unit/support/pretend-system'
 
 // @not-in-check because it takes about ten seconds or more.
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
+import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
 
 // @not-in-check because it takes about ten seconds or more.
 

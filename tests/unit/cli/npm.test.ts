@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { pretendSystem } from '#tests/support/pretend-system'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { pretendSystem } from '#tests/unit/support/pretend-system'
 import { canInstallWithThisNode, npm } from '../../../lib/cli/bootstrap/npm.mjs'
 
 it.each(['npm-cli.js', 'npx-cli.js'])('runs npm if it was started by %s', async (script) => {

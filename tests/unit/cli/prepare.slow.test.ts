@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { fakePrograms } from '#tests/support/fake-programs'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
 
 // @not-in-check because it takes about ten seconds or more.
 

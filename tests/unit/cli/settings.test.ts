@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { processSignature } from '#lib/db/embedded/processes'
-import { needsProc } from '#tests/support/needs'
+import { needsProc } from '#tests/support/runner/needs'
 import { resolveSettings } from '../../../lib/cli/bootstrap/settings.mjs'
 
 let home: string

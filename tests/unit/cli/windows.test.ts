@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
-import { optionsToPretend } from '#tests/support/pretend-system'
+import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
+import { optionsToPretend } from '#tests/unit/support/pretend-system'
 
 // What a start says on Windows. The clone has only the bootstrap: npm, micromamba and the site are stand-ins.
 

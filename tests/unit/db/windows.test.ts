@@ -6,8 +6,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster } from '#lib/db/embedded/init-postgres-cluster'
 import type { LaunchConfig } from '#lib/db/embedded/postgres-launch-config'
 import { startPostmaster } from '#lib/db/embedded/postmaster'
-import { fakePrograms } from '#tests/support/fake-programs'
-import { pretendSystem } from '#tests/support/pretend-system'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { pretendSystem } from '#tests/unit/support/pretend-system'
 
 // How PostgreSQL's programs are called on Windows. The programs are stand-ins.
 

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { saveFilesToFolder } from '#lib/export/community/save-to-folder'
 import { streamZip } from '#lib/export/community/stream-zip'
 import type { SaveFile } from '#lib/export/community/view-export-files'
-import { allowLog } from '#tests/support/strict-log'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 function aFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-export-'))

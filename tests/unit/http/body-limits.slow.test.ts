@@ -7,7 +7,7 @@ import { bodyLimitOf, largestTextBody } from '#lib/http/handler/body-limit'
 import { readBody } from '#lib/http/handler/read-request-body'
 import { isOperation } from '#lib/http/openapi/openapi'
 import { maxPictureBytes } from '#lib/site/pictures/rules'
-import type { Schema } from '#tests/support/openapi/document'
+import type { Schema } from '#tests/support/network/openapi-document'
 
 type Field = Omit<Schema, 'items'> & { items?: Field; maxItems?: number; pattern?: string; contentEncoding?: string }
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { cookieName, readCookie, setCookie } from '#lib/auth/cookies'
 import { browserHashOf, identifyBrowser } from '#lib/http/browser-identity'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 beforeEach(() => {
   useEnv()

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises'
 import { expect, it } from 'vitest'
 import { resolveHost } from '#lib/http/dns'
-import { aNameServer, type NameAnswer } from '#tests/support/name-server'
+import { aNameServer, type NameAnswer } from '#tests/support/network/name-server'
 
 const loopback = [{ address: '127.0.0.1', family: 4 }]
 

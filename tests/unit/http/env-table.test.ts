@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { environmentNames } from '#lib/env'
-import { readSources } from '#tests/support/architecture-files'
+import { readSources } from '#tests/architecture/files'
 
 /** Variables that operators do not set: those of tools, tests, and between our own processes. */
 const ours =

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { resolveHost } from '#lib/http/dns'
 import { fetchExternalPage } from '#lib/http/fetch-external-page'
-import { aNameServer } from '#tests/support/name-server'
-import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
+import { aNameServer } from '#tests/support/network/name-server'
+import { aWebServer, onlyLoopback } from '#tests/support/network/web-pages'
 
 const redirectTo = (location: string) => aWebServer((_, response) => response.writeHead(302, { location }).end())
 

@@ -12,8 +12,8 @@ import { handle } from '#lib/http/handler/handle-json-route'
 import { isOperation, makeOpenApiDocument } from '#lib/http/openapi/openapi'
 import { allowedMethodsOf } from '#lib/http/server/check-request'
 import { ok } from '#lib/result'
-import { operationsOf } from '#tests/support/openapi/document'
-import { servedDocument } from '#tests/support/openapi/served-document'
+import { operationsOf } from '#tests/support/network/openapi-document'
+import { servedDocument } from '#tests/unit/http/served-document'
 
 const load = async (file: string) => (await import(pathToFileURL(resolve(file)).href)) as Record<string, Handler>
 const document = await servedDocument()

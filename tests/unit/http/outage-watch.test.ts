@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { OutageWatch } from '#lib/http/server/outage-watch'
-import { allowLog } from '#tests/support/strict-log'
+import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('the database does not answer')
 

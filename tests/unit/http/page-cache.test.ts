@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { cookieName } from '#lib/auth/cookies'
 import { maxCachedPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/cache/page-cache'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 /** Not UTF-8, and with the nonce's letters. */
 const png = Buffer.from([0x89, 0xff, 0x4e, 0x30, 0])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { calendarOf, readFiles } from '#tests/support/imports'
+import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 const url = 'https://example.org/secret'
 const bookmarks = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { calendarOf, readFiles } from '#tests/support/imports'
+import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 const read = (...events: string[][]) => readFiles({ 'a.ics': calendarOf(...events) })
 const tea = ['UID:tea', 'SUMMARY:Tea', 'LOCATION:The Pot, Berlin']

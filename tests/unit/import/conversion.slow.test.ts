@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { calendarOf, readFiles } from '#tests/support/imports'
+import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 const page = async (text: string, name = 'a.md') => {
   const { all, said } = await readFiles({ [name]: `---\ntitle: A\ndescription: B\n---\n${text}` })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Files, readFiles } from '#tests/support/imports'
+import { type Files, readFiles } from '#tests/support/text/imports'
 
 const mondays = ['2021-01-11', '2021-02-08', '2021-03-08', '2021-04-12', '2021-05-10', '2021-06-14', '2021-07-12']
 const earlier = (day: string, days: number) => new Date(Date.parse(day) - days * 86_400_000).toISOString().slice(0, 10)

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
-import { calendarOf, readFiles } from '#tests/support/imports'
+import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/text/fidelity'
+import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 // @not-in-check because it takes about ten seconds or more.
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { strToU8, type Zippable, zipSync } from 'fflate'
 import { expect, it, onTestFinished } from 'vitest'
 import { openPath } from '#lib/import/files/open-upload-or-path'
-import { readFiles, readSource } from '#tests/support/imports'
+import { readFiles, readSource } from '#tests/support/text/imports'
 
 const note = strToU8('We talked about tea.')
 const zipOf = (files: Zippable) => Buffer.from(zipSync({ '2024-03-02.md': note, ...files }, { level: 0 }))

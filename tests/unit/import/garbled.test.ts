@@ -1,7 +1,7 @@
 import iconv from 'iconv-lite'
 import { expect, it } from 'vitest'
 import { openUpload } from '#lib/import/files/open-upload-or-path'
-import { readFiles, uploadOf } from '#tests/support/imports'
+import { readFiles, uploadOf } from '#tests/support/text/imports'
 
 it.each([
   ['windows-1251', 'Олена Шевченко'],

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { defaultLanguage, setSiteLanguage, testLanguage } from '#lib/language'
 import { messageKeyOf, messagesOf } from '#lib/translation/t'
-import { calendarOf, type Files, readFiles } from '#tests/support/imports'
+import { calendarOf, type Files, readFiles } from '#tests/support/text/imports'
 
 const translations = {
   [messageKeyOf('Meetup', 'event')]: ['Treffen'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 describe('a list of links', () => {
   it('has its headings as tags, and reports what it leaves out', async () => {

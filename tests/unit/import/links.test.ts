@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { leadingSentences } from '#lib/leading-sentences'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 const [a, b] = ['https://example.org/a', 'https://example.org/b']
 

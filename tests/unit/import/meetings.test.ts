@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Files, readFiles } from '#tests/support/imports'
+import { type Files, readFiles } from '#tests/support/text/imports'
 
 const read = (files: Files) => readFiles(files, { mode: 'online', timeZone: 'UTC' })
 const daysOf = async (files: Files) => (await read(files)).all('event').map(({ date }) => date)

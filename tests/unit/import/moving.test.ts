@@ -4,7 +4,7 @@ import { newId } from '#lib/ids'
 import { readPeople } from '#lib/import/people/read-people-file'
 import { assignSeats } from '#lib/import/people/rules'
 import type { ImportOptions } from '#lib/import/schema'
-import { calendarOf, readFiles } from '#tests/support/imports'
+import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 describe('a waitlist', () => {
   const listOf = (header: string, times: string, status = 'waitlist') =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFiles, readme } from '#tests/support/imports'
+import { readFiles, readme } from '#tests/support/text/imports'
 
 const notes = '## Water\n\n- soft is best'
 

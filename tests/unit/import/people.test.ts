@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
 import type { ColumnChoice } from '#lib/import/view'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 const read = (content: string | Uint8Array, columns?: ColumnChoice, name = 'list') =>
   readFiles({ [name]: content }, { columns })

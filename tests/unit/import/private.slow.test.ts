@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Item } from '#lib/import/planned-item-types'
-import { calendarOf, type Files, readFiles, readme } from '#tests/support/imports'
+import { calendarOf, type Files, readFiles, readme } from '#tests/support/text/imports'
 
 const kinds = ['text', 'event', 'series', 'entry', 'resource', 'tag', 'topic'] as const
 

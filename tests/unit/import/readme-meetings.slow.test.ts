@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 const readmeOf = (heading: string, text: string) =>
   `# Tea Club\n\nWe taste one tea a month.\n\n## ${heading}\n\n${text}\n`

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 const page = (text: string, fields = '') => `---\ntitle: Kettles\n${fields}---\n\n${text}`
 const markdownOf = async (text: string, name = 'a.md') => (await readFiles({ [name]: text })).all('entry')[0]?.markdown

@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { readPeople } from '#lib/import/people/read-people-file'
 import { decidePersonOutcome } from '#lib/import/people/rules'
 import type { ImportOptions } from '#lib/import/schema'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 const guests = { eventId: newId() }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findTimes } from '#lib/import/find-dates-and-times'
-import { readFiles } from '#tests/support/imports'
+import { readFiles } from '#tests/support/text/imports'
 
 function timesIn(line: string): string {
   const { start, end, offset } = findTimes(line, '2021-03-16') ?? {}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#lib/mail/rules-bounce'
 import { deliveryFailureCauseOf } from '#lib/mail/rules-delivery-failures'
-import { damaged, fuzz, promptly } from '#tests/support/fuzz'
+import { damaged, fuzz, promptly } from '#tests/support/text/fuzz'
 
 const report = (status: string, action = 'failed') =>
   `Reporting-MTA: dns; mail.example.org\r\n\r\nFinal-Recipient: rfc822; a@example.org\r\nAction: ${action}\r\nStatus: ${status}\r\nDiagnostic-Code: smtp; 550 no such\r\n user\r\n`

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest'
 import { parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
 import { isDeadAddress } from '#lib/mail/rules-bounce'
 import { parseInboundWebhookBody } from '#lib/mail/rules-inbound'
-import { damaged, fuzz } from '#tests/support/fuzz'
 import {
   aBounce,
   aReply,
@@ -14,7 +13,8 @@ import {
   parsedPosts,
   rawPosts,
   reportPosts,
-} from '#tests/support/inbound'
+} from '#tests/support/mail/inbound'
+import { damaged, fuzz } from '#tests/support/text/fuzz'
 
 const id = '0b8f6c1e-2a4d-4c3b-9f1e-7d5a3c2b1a09'
 const from = 'ana+meet@example.org'

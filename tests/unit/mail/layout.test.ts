@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest'
 import { escapeHtml } from '#lib/html'
 import { isolateBidi, type MailBlock, mailSafeUrl, renderMail } from '#lib/mail/render-html-and-text'
 import { messageIdOf } from '#lib/mail/transport'
-import { useEnv } from '#tests/support/env'
+import { useEnv } from '#tests/support/runner/env'
 
 beforeEach(() => {
   useEnv({ siteUrl: 'https://meet.example.org' })

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
-import { countSteps } from '#tests/support/steps'
+import { countSteps } from '#tests/unit/markdown/steps'
 
 const elements = (node: Nodes): { tag: string; properties: Record<string, unknown> }[] => [
   ...(node.type === 'element' ? [{ tag: node.tagName, properties: node.properties }] : []),

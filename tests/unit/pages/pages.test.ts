@@ -1,12 +1,12 @@
 import { globSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { type Known, sitePages, unseen } from '#tests/support/pages'
+import { type Known, sitePages, unseen } from '#tests/support/sites/pages'
 
 const there = globSync('**/page.tsx', { cwd: 'app' }).toSorted()
 
 it('the list of pages for browser tests matches app/', () => {
   const listed = Object.keys({ ...sitePages, ...unseen }).toSorted()
-  expect(listed, 'tests/support/pages.ts holds the pages that every look goes through').toEqual(there)
+  expect(listed, 'tests/support/sites/pages.ts holds the pages that every look goes through').toEqual(there)
 })
 
 const known: Known = {

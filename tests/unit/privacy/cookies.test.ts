@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { cookies } from '#lib/privacy/view'
-import { readSources } from '#tests/support/architecture-files'
+import { readSources } from '#tests/architecture/files'
 
 it('the privacy page lists every cookie that the code sets', () => {
   const named = new Set<string>()

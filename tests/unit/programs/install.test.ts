@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { fakePrograms } from '#tests/support/fake-programs'
+import { fakePrograms } from '#tests/support/runner/fake-programs'
 import { findProgram, installInto } from '../../../lib/programs/install.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-programs-'))

@@ -1,9 +1,9 @@
 import { delimiter, dirname } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { findBinaries } from '#lib/db/embedded/binaries'
-import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
-import { needs } from '#tests/support/needs'
-import { pretendSystem } from '#tests/support/pretend-system'
+import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
+import { needs } from '#tests/support/runner/needs'
+import { pretendSystem } from '#tests/unit/support/pretend-system'
 
 // Which PostgreSQL is used on a machine that cannot download ours.
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { operationsOf } from '#tests/support/openapi/document'
-import { servedDocument } from '#tests/support/openapi/served-document'
+import { operationsOf } from '#tests/support/network/openapi-document'
 import { cell, roles } from '#tests/support/roles/roles'
 import { routeRows } from '#tests/support/roles/routes'
+import { servedDocument } from '#tests/unit/http/served-document'
 
 // Compares what the API's document says with the role table, which tests/site/roles.test.ts compares with the site.
 

@@ -69,7 +69,7 @@ class Table {
   }
 }
 
-/** The same scene as over HTTP: tests/support/roles/scene.ts. */
+/** The same scene as over HTTP: tests/site/support/scene.ts. */
 function setScene(role: Role, on: Stage = 'collecting'): { table: Table; who: Who; scene: Scene } {
   const table = new Table()
   const must = (who: Who, command: Record<string, unknown>) => {

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { operationsOf, type Schema } from '#tests/support/openapi/document'
-import { servedDocument } from '#tests/support/openapi/served-document'
+import { operationsOf, type Schema } from '#tests/support/network/openapi-document'
+import { servedDocument } from '#tests/unit/http/served-document'
 
 // What organizers do to events, guests and subscribers, programs can do too, with an access token.
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { pictureTypeOf, srcsetOf } from '#lib/site/pictures/rules'
 import type { NewPicture } from '#lib/site/pictures/store'
-import { promptly } from '#tests/support/fuzz'
+import { promptly } from '#tests/support/text/fuzz'
 
 const canvas = (width: number, height: number, background = '#a06050') =>
   sharp({ create: { width, height, channels: 3, background } })

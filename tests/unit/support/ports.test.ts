@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import { expect, it } from 'vitest'
-import { untilAnswers } from '#tests/support/answers'
-import { needsProc } from '#tests/support/needs'
-import { freePort } from '#tests/support/ports'
+import { freePort } from '#tests/support/network/ports'
+import { needsProc } from '#tests/support/runner/needs'
+import { untilAnswers } from '#tests/support/sites/answers'
 
 it('reserves a port for a server, even while it restarts', async () => {
   const port = await freePort()

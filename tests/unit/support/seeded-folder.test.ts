@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { periodOf } from '#tests/support/seeded-folder'
+import { periodOf } from '#tests/support/sites/seeded-folder'
 
 const at = (time: string, offset?: string) => periodOf(new Date(`2027-03-10T${time}-08:00`), offset)
 

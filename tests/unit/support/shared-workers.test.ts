@@ -43,7 +43,11 @@ const imports = `import { spawn } from 'node:child_process'; import dgram from '
 
 async function run(names: string[], env: Record<string, string>): Promise<{ tests: Result[]; orders: string[][] }> {
   const [report, orders] = [join(folder, 'report.json'), join(folder, 'orders.json')]
-  const reporters = ['--reporter=json', `--outputFile.json=${report}`, '--reporter=./tests/support/file-order.ts']
+  const reporters = [
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+    '--reporter=./tests/support/runner/file-order.ts',
+  ]
   const args = ['run', '--root=.', `--config=${folder}/config.ts`, ...reporters, ...names.map(pathOf)]
 
   await runTool('vitest', args, { env: { ...env, QUORUM_TEST_ORDER_REPORT: orders } })

@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
+import { readSources } from '#tests/architecture/files'
 import { newTally, printSummary } from '#tests/commands/testing/tally'
 import { filesTooLong } from '#tests/commands/testing/too-long'
-import { readSources } from '#tests/support/architecture-files'
-import { hasMark, tierOf } from '#tests/support/tiers'
+import { hasMark, tierOf } from '#tests/support/runner/tiers'
 
 afterEach(() => vi.restoreAllMocks())
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { uncommittedFiles } from '#tests/commands/testing/uncommitted'
-import { hasProgram, needs } from '#tests/support/needs'
+import { hasProgram, needs } from '#tests/support/runner/needs'
 
 let clone: string
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { workersFor } from '#tests/support/workers'
+import { workersFor } from '#tests/support/runner/workers'
 
 const gb = 2 ** 30
 

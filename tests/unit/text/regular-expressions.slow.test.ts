@@ -1,7 +1,7 @@
 import { analyse } from 'scslre'
 import { expect, it } from 'vitest'
 import { parseAst } from 'vitest/node'
-import { readSources, type Source } from '#tests/support/architecture-files'
+import { readSources, type Source } from '#tests/architecture/files'
 
 type Literal = { pattern: string; flags: string }
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { languageCodes, languages } from '#lib/language'
 import { catalogFileOf } from '#lib/translation/catalogs'
 import { pluralFormsOf, translationProblemOf } from '#lib/translation/check-translation'
-import { isUntranslated, keyOf, updatedCatalogsOf } from '#tests/support/extract-texts'
-import { parseSource, sourcePaths, textProblemsIn } from '#tests/support/source-texts'
+import { isUntranslated, keyOf, updatedCatalogsOf } from '#tests/support/translation/extract-texts'
+import { parseSource, sourcePaths, textProblemsIn } from '#tests/support/translation/source-texts'
 
 // @essential because most changes touch a text.
 

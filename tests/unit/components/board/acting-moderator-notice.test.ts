@@ -4,7 +4,7 @@ import { ActingModeratorNotice } from '#components/board/bar/acting-moderator-no
 import { BoardMenu } from '#components/board/dialogs/board-menu.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Board } from '#lib/board/model/state'
-import { wallBoards } from '#tests/support/wall-boards'
+import { wallBoards } from '#tests/support/board/wall-boards'
 import { aBoard, act, by, minutes, noon } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 

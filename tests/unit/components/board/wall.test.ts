@@ -7,8 +7,8 @@ import { type PagingPosition, positionAfter, positionWithin } from '#components/
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, Meeting, ThumbValue } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
-import { roomTopics } from '#tests/support/full-room'
-import { someTitles, wallBoards } from '#tests/support/wall-boards'
+import { roomTopics } from '#tests/support/board/full-room'
+import { someTitles, wallBoards } from '#tests/support/board/wall-boards'
 import {
   aBoard,
   act,

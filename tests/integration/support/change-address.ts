@@ -1,0 +1,17 @@
+import type { Member } from '#lib/auth/actor'
+import { makeToken } from '#lib/auth/token'
+import { db } from '#lib/db/client'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
+import { emailChangeTokenScope } from '#lib/people/account/rules-email-change'
+import { valued } from '#tests/support/community/factories'
+
+/** Changes a member's email address, confirmed from both sides. Sends no email and runs no job. */
+export async function changeAddress(member: Member, email: string): Promise<Member> {
+  valued(await requestAddressChange(member, { email }))
+  const change = await db().addressChange.findFirstOrThrow({ where: { personId: member.id, endedAt: null } })
+  for (const side of ['old', 'new'] as const) {
+    const token = makeToken(change.id, change.expiresAt, emailChangeTokenScope(change, side))
+    valued(await confirmOrRefuseEmailChange({ token, action: 'confirm' }))
+  }
+  return { ...member, email }
+}

@@ -1,0 +1,47 @@
+import { inject } from 'vitest'
+import { newId } from '#lib/ids'
+import { singleton } from '#lib/singleton'
+import { emptyDatabase, enterDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
+
+/** How to make a template. `fill` runs while the site's code uses the new database. */
+type Recipe<T> = { key: string; start: 'without-tables' | 'migrated'; fill(url: string): Promise<T> }
+type Template<T> = { name: string; made: T }
+
+/** A worker remembers only its own templates, so no later run can get one that other code has filled. */
+const templates = singleton('test-templates', () => new Map<string, Template<unknown>>()).value
+
+/**
+ * Creates a copy of a template for this test. A worker fills each template once. Returns the copy's URL, and what `fill`
+ * returned.
+ */
+export async function aCopyOf<T>(recipe: Recipe<T>): Promise<{ url: string; made: T }> {
+  const template = (templates.get(recipe.key) as Template<T> | undefined) ?? (await makeTemplate(recipe))
+  templates.set(recipe.key, template)
+
+  return { url: await emptyDatabase(template.name), made: structuredClone(template.made) }
+}
+
+/** The same, and lets the site's code use the copy until the test ends. `env().databaseUrl` then has its URL. */
+export async function switchToCopyOf<T>(recipe: Recipe<T>): Promise<T> {
+  const { url, made } = await aCopyOf(recipe)
+  await switchDatabase(url)
+  return made
+}
+
+async function makeTemplate<T>({ start, fill }: Recipe<T>): Promise<Template<T>> {
+  const { prefix, template: migrated } = inject('database')
+  // At its end, the run drops all databases with its prefix.
+  const name = `${prefix}filled_${newId().slice(0, 8)}`
+  const url = Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href
+  await rowsOf(databaseUrl, `CREATE DATABASE ${name} TEMPLATE ${start === 'migrated' ? migrated : 'template1'}`)
+
+  const leave = await enterDatabase(url)
+  try {
+    return { name, made: await fill(url) }
+  } finally {
+    // PostgreSQL copies no database that has connections.
+    await leave()
+  }
+}

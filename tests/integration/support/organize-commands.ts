@@ -1,0 +1,442 @@
+import type { Actor } from '#lib/auth/actor'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
+import { db } from '#lib/db/client'
+import {
+  cancelEvent,
+  createEvent,
+  deleteDraft,
+  editEvent,
+  patchEvent,
+  publishEvent,
+  restoreEvent,
+  unpublishEvent,
+} from '#lib/events/edit/commands'
+import { announceEvent } from '#lib/events/invitations/commands'
+import { cancelScheduledMessage, saveOrSendMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
+import { messageBody } from '#lib/events/messages/schema'
+import { blockAddress, blockPerson, unblockPerson } from '#lib/events/organize/commands-block-person'
+import { setReminderEnabled } from '#lib/events/reminders/commands'
+import { addWithRowOfTalk } from '#lib/events/roles/commands-with'
+import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/roles/moderators'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
+import { type EventInput, eventBody } from '#lib/events/schema'
+import {
+  createSeries,
+  editSeries,
+  publishSeriesDrafts,
+  restoreSeriesDate,
+  skipSeriesDate,
+} from '#lib/events/series/commands'
+import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
+import { newId } from '#lib/ids'
+import { addPerson } from '#lib/import/people/commands-add-person'
+import {
+  resendFailedMails,
+  resendMail,
+  retryMailsAsOrganizer,
+  sendTestMail,
+  unblockEmailAddress,
+} from '#lib/mail/commands'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
+import { addOrganizer, setRole } from '#lib/people/commands'
+import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
+import { setPersonTags } from '#lib/people/manage/commands-person-tags'
+import {
+  addOfferNote,
+  deleteOfferNote,
+  emailTalkMatchToBothSides,
+  publishTalkTopic,
+  replyToOfferByEmail,
+} from '#lib/people/offers/commands-manage-offers'
+import { removeSubscriber, withdrawSubscriptionRequest } from '#lib/people/subscriptions/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
+import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
+import { createEntry, saveEntry } from '#lib/resources/library/commands-library-pages'
+import { entryBody, resourceBody } from '#lib/resources/library/schema'
+import type { Result } from '#lib/result'
+import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
+import { siteSettings } from '#lib/site/schema'
+import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
+import { guestCommands } from './organize-commands-guests.ts'
+import { integrationCommands } from './organize-commands-integrations.ts'
+import { libraryCommands } from './organize-commands-library.ts'
+import { pictureCommands } from './organize-commands-pictures.ts'
+
+/**
+ * An organizer's command that can run once: its audit log entry, and the result of a second run: the code of a refusal, `ok`
+ * if it is idempotent, or `ok, again` if each run counts.
+ */
+export type Case = {
+  run: (actor: Actor) => Promise<Result<unknown>>
+  act: string
+  subjectId: string | null | ReturnType<typeof anyId>
+  again: string
+}
+
+const anyId = () => ({ asymmetricMatch: (given: unknown) => typeof given === 'string' && given.length === 36 })
+
+const input: EventInput = eventBody.parse({
+  title: 'Coffee Chat',
+  date: '2099-07-09',
+  startTime: '18:00',
+  endTime: '19:00',
+  timeZone: 'America/Los_Angeles',
+  mode: 'online',
+})
+
+const aBook = resourceBody.parse({ title: 'Clocks', kind: 'book', line: 'On time.' })
+const anEntry = entryBody.parse({
+  kind: 'article',
+  title: 'Clocks',
+  description: 'On time.',
+  day: '2026-11-21',
+  markdown: 'Tick.',
+})
+
+const settings = siteSettings.parse({ revision: 0, name: 'Coffee', timeZone: 'UTC' })
+const png = new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
+
+async function aSite() {
+  await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC' } })
+}
+
+async function pastNotes(status: 'draft' | 'published' = 'draft') {
+  const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
+  const tree = { type: 'root', children: [] }
+  await db().notes.create({ data: { eventId: id, markdown: 'Said.', tree, status, publishedAt: null } })
+  return { id, text: { markdown: 'Said and done.', revision: 0 } }
+}
+
+async function anOffer(change: object = {}) {
+  const id = newId()
+  const said = { kind: 'volunteer', name: 'Vic', email: 'vic@example.org', answers: { help: 'Greeting.' } }
+  await db().offer.create({ data: { id, ...said, confirmedAt: new Date(), ...change } })
+  return id
+}
+
+const aSeries = async () => valued(await createSeries(await aMember('Ole', 'organizer'), seriesInput()))
+
+async function aSubscriber() {
+  const id = newId()
+  const agreed = { source: 'home', askedAt: new Date(), confirmedAt: new Date() }
+  await db().subscription.create({ data: { id, email: 'sue@example.org', ...agreed } })
+  return id
+}
+
+/** Every command behind an organizer's server action, prepared to succeed once. */
+export const organizeCommands: Record<string, () => Promise<Case>> = {
+  ...libraryCommands,
+  ...pictureCommands,
+  ...guestCommands,
+  ...integrationCommands,
+  createEvent: async () => {
+    return { run: (actor) => createEvent(actor, input), act: 'event-created', subjectId: anyId(), again: 'ok, again' }
+  },
+  editEvent: async () => {
+    const { id, revision } = await anEvent()
+    const run = (actor: Actor) => editEvent(actor, id, revision, input)
+    return { run, act: 'event-edited', subjectId: id, again: 'edited-meanwhile' }
+  },
+  patchEvent: async () => {
+    const { id, revision } = await anEvent()
+    const run = (actor: Actor) => patchEvent(actor, id, revision, { title: 'Tea' })
+    return { run, act: 'event-edited', subjectId: id, again: 'edited-meanwhile' }
+  },
+  publishEvent: async () => {
+    const { id } = await anEvent({ status: 'draft' })
+    return { run: (actor) => publishEvent(actor, id), act: 'event-published', subjectId: id, again: 'ok' }
+  },
+  announceEvent: async () => {
+    await aSubscriber()
+    const { id } = await anEvent()
+    return { run: (actor) => announceEvent(actor, id), act: 'event-announced', subjectId: id, again: 'ok' }
+  },
+  saveOrSendMessage: async () => {
+    await aSubscriber()
+    const { id: eventId } = await anEvent()
+    const same = { eventId, revision: 0, subject: 'Hello', markdown: 'See you.', subscribers: true }
+    const message = messageBody.parse({ ...same, id: newId(), intent: 'send' })
+    return { run: (actor) => saveOrSendMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
+  },
+  saveOrSendPreviewedMessage: async () => {
+    await aSubscriber()
+    const [{ id: eventId }, id] = [await anEvent(), newId()]
+    const message = messageBody.parse({ id, eventId, subject: 'Hello', markdown: 'See you.', subscribers: true })
+    valued(await saveOrSendMessage(await aMember('Omar', 'organizer'), message))
+    const { revision } = await db().guestMessage.findUniqueOrThrow({ where: { id } })
+    const run = (actor: Actor) => saveOrSendPreviewedMessage(actor, { ...message, revision, intent: 'send' })
+    return { run, act: 'message-sent', subjectId: eventId, again: 'ok' }
+  },
+  cancelScheduledMessage: async () => {
+    const { id: eventId } = await anEvent()
+    const id = newId()
+    const text = { subject: 'Hello', markdown: 'See you.', tree: {}, audience: [] }
+    await db().guestMessage.create({ data: { id, eventId, ...text, sendAt: fromNow(hour) } })
+    return {
+      run: (actor) => cancelScheduledMessage(actor, id, eventId),
+      act: 'message-stopped',
+      subjectId: eventId,
+      again: 'ok',
+    }
+  },
+  unblockEmailAddress: async () => {
+    const email = 'gone@example.org'
+    await db().suppressedAddress.create({ data: { email, reason: 'It came back.' } })
+    return { run: (actor) => unblockEmailAddress(actor, email), act: 'address-allowed', subjectId: null, again: 'ok' }
+  },
+  setReminderEnabled: async () => {
+    const { id } = await anEvent()
+    const run = (actor: Actor) => setReminderEnabled(actor, { id, reminder: 'day', to: 'off' })
+    return { run, act: 'reminder-switched', subjectId: id, again: 'ok, again' }
+  },
+  addPerson: async () => {
+    const run = (actor: Actor) => addPerson(actor, { email: 'noor@example.org', consent: 'agreed', source: 'A chat' })
+    return { run, act: 'people-imported', subjectId: null, again: 'subscribed' }
+  },
+  removeSubscriber: async () => {
+    const id = await aSubscriber()
+    return { run: (actor) => removeSubscriber(actor, id), act: 'subscriber-removed', subjectId: null, again: 'ok' }
+  },
+  withdrawSubscriptionRequest: async () => {
+    const email = 'noor@example.org'
+    await db().subscriptionRequest.create({
+      data: { id: newId(), email, source: 'import-confirmed', importedFrom: 'A chat' },
+    })
+    const run = (actor: Actor) => withdrawSubscriptionRequest(actor, email)
+    return { run, act: 'subscriber-removed', subjectId: null, again: 'ok' }
+  },
+  cancelEvent: async () => {
+    const { id } = await anEvent()
+    const run = (actor: Actor) => cancelEvent(actor, id, 'The room is gone.')
+    return { run, act: 'event-cancelled', subjectId: id, again: 'ok' }
+  },
+  restoreEvent: async () => {
+    const { id } = await anEvent({ status: 'cancelled', cancelReason: 'The room is gone.' })
+    return { run: (actor) => restoreEvent(actor, id), act: 'event-restored', subjectId: id, again: 'ok' }
+  },
+  unpublishEvent: async () => {
+    const { id } = await anEvent()
+    return { run: (actor) => unpublishEvent(actor, id), act: 'event-withdrawn', subjectId: id, again: 'ok' }
+  },
+  deleteDraft: async () => {
+    const { id } = await anEvent({ status: 'draft' })
+    return { run: (actor) => deleteDraft(actor, id), act: 'event-deleted', subjectId: id, again: 'no-such-event' }
+  },
+  endSeries: async () => {
+    const { id } = await aSeries()
+    const run = (actor: Actor) => endSeries(actor, id, { after: '2099-06-30', reason: 'A break.' })
+    return { run, act: 'series-ended', subjectId: id, again: 'ok' }
+  },
+  deleteSeries: async () => {
+    const { id } = await aSeries()
+    return { run: (actor) => deleteSeries(actor, id), act: 'series-deleted', subjectId: id, again: 'no-such-series' }
+  },
+  createSeries: async () => {
+    const run = (actor: Actor) => createSeries(actor, seriesInput())
+    return { run, act: 'series-created', subjectId: anyId(), again: 'ok, again' }
+  },
+  editSeries: async () => {
+    const { id } = await aSeries()
+    const run = (actor: Actor) => editSeries(actor, id, 0, seriesInput())
+    return { run, act: 'series-edited', subjectId: id, again: 'edited-meanwhile' }
+  },
+  publishSeriesDrafts: async () => {
+    const { id: seriesId } = await aSeries()
+    const { id } = await anEvent({ status: 'draft', seriesId, seriesDate: '2098-01-01' })
+    return { run: (actor) => publishSeriesDrafts(actor, seriesId), act: 'event-published', subjectId: id, again: 'ok' }
+  },
+  skipSeriesDate: async () => {
+    const { id } = await aSeries()
+    const run = (actor: Actor) => skipSeriesDate(actor, id, '2099-02-12')
+    return { run, act: 'series-date-skipped', subjectId: id, again: 'ok' }
+  },
+  restoreSeriesDate: async () => {
+    const { id } = await aSeries()
+    await db().series.update({ where: { id }, data: { skipped: ['2099-08-13'] } })
+    const run = (actor: Actor) => restoreSeriesDate(actor, id, '2099-08-13')
+    return { run, act: 'series-date-restored', subjectId: id, again: 'ok' }
+  },
+  chooseModerator: async () => {
+    const [{ id }, mo] = [await anEvent(), await aMember('Mo')]
+    const run = (actor: Actor) => assignModerator(actor, id, mo.email)
+    return { run, act: 'moderator-chosen', subjectId: id, again: 'ok' }
+  },
+  releaseModerator: async () => {
+    const [{ id: eventId }, { id: personId }] = [await anEvent(), await aPerson('Mo')]
+    await db().eventModerator.create({ data: { eventId, personId } })
+    const run = (actor: Actor) => unassignModerator(actor, eventId, personId)
+    return { run, act: 'moderator-released', subjectId: eventId, again: 'ok' }
+  },
+  withdrawModeratorInvitation: async () => {
+    const [{ id }, email] = [await anEvent(), 'new@example.org']
+    await db().moderatorInvitation.create({ data: { eventId: id, email } })
+    const run = (actor: Actor) => withdrawModeratorInvitation(actor, id, email)
+    return { run, act: 'moderator-released', subjectId: id, again: 'ok' }
+  },
+  setRole: async () => {
+    const { id } = await aPerson('Mo')
+    const run = (actor: Actor) => setRole(actor, { personId: id, role: 'organizer' })
+    return { run, act: 'role-changed', subjectId: id, again: 'ok' }
+  },
+  addOrganizer: async () => {
+    const { id, email } = await aMember('Mo')
+    return { run: (actor) => addOrganizer(actor, { email }), act: 'role-changed', subjectId: id, again: 'ok' }
+  },
+  setPersonTags: async () => {
+    const { id } = await aPerson('Mo')
+    const run = (actor: Actor) => setPersonTags(actor, { personId: id, tags: ['speaker'] })
+    return { run, act: 'person-tagged', subjectId: id, again: 'ok' }
+  },
+  replyToOfferByEmail: async () => {
+    const id = await anOffer()
+    const run = (actor: Actor) => replyToOfferByEmail(actor, { id, text: 'Gladly.' })
+    return { run, act: 'offer-answered', subjectId: id, again: 'ok' }
+  },
+  setVolunteerOfferState: async () => {
+    const id = await anOffer()
+    const run = (actor: Actor) => setVolunteerOfferState(actor, { id, state: 'done' })
+    return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
+  },
+  markVolunteerOfferPlanned: async () => {
+    const id = await anOffer()
+    const { id: eventId } = await anEvent()
+    const run = (actor: Actor) => markVolunteerOfferPlanned(actor, { id, eventId })
+    return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
+  },
+  emailTalkMatchToBothSides: async () => {
+    const talk = (side: string) => anOffer({ kind: 'speaker', answers: { side, topic: 'Clocks', about: 'Ticking.' } })
+    const pair = { learnId: await talk('learn'), explainId: await talk('explain') }
+    const run = (actor: Actor) => emailTalkMatchToBothSides(actor, pair)
+    return { run, act: 'offer-matched', subjectId: pair.learnId, again: 'ok' }
+  },
+  publishTalkTopic: async () => {
+    const id = await anOffer({ kind: 'speaker', answers: { side: 'learn', topic: 'Clocks' } })
+    const run = (actor: Actor) => publishTalkTopic(actor, { id, topic: 'Clocks' })
+    return { run, act: 'topic-published', subjectId: id, again: 'ok' }
+  },
+  addWithRowOfTalk: async () => {
+    const id = await anOffer({ kind: 'speaker', answers: { side: 'explain', topic: 'Clocks' } })
+    const { id: eventId } = await anEvent()
+    valued(await markVolunteerOfferPlanned(await aMember('Omar', 'organizer'), { id, eventId }))
+    return { run: (actor) => addWithRowOfTalk(actor, { id }), act: 'event-edited', subjectId: eventId, again: 'ok' }
+  },
+  addOfferNote: async () => {
+    const id = await anOffer()
+    const run = (actor: Actor) => addOfferNote(actor, { id, text: 'She has a key.' })
+    return { run, act: 'offer-noted', subjectId: id, again: 'ok' }
+  },
+  deleteOfferNote: async () => {
+    const [id, noteId] = [await anOffer(), newId()]
+    await db().offerMessage.create({ data: { id: noteId, offerId: id, kind: 'note', text: 'She has a key.' } })
+    const run = (actor: Actor) => deleteOfferNote(actor, { id, noteId })
+    return { run, act: 'offer-note-deleted', subjectId: id, again: 'ok' }
+  },
+  setNameHiddenOnAllBoards: async () => {
+    const { id } = await aPerson('Mo')
+    const run = (actor: Actor) => setNameHiddenOnAllBoards(actor, { personId: id, hidden: true })
+    return { run, act: 'name-hidden', subjectId: id, again: 'ok' }
+  },
+  saveReportNoteAndStatus: async () => {
+    const { id, revision } = await db().report.create({ data: { id: newId(), what: 'Somebody shouted.' } })
+    const run = (actor: Actor) =>
+      saveReportNoteAndStatus(actor, { id, revision, note: 'Spoke with both.', state: 'closed' })
+    return { run, act: 'report-saved', subjectId: id, again: 'edited-meanwhile' }
+  },
+  resendMail: async () => {
+    const id = newId()
+    const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
+    await db().outgoingMail.create({ data: { id, ...mail, failedAt: new Date(), lastError: 'Refused.' } })
+    return { run: (actor) => resendMail(actor, id), act: 'mail-sent-again', subjectId: id, again: 'ok' }
+  },
+  resendFailedMails: async () => {
+    const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
+    await db().outgoingMail.create({ data: { id: newId(), ...mail, failedAt: new Date(), lastError: 'Refused.' } })
+    return { run: resendFailedMails, act: 'mails-sent-again', subjectId: null, again: 'ok' }
+  },
+  retryMailsAsOrganizer: async () => {
+    await db().$executeRaw`SELECT graphile_worker.add_job('send-mail', run_at := now() + interval '1 hour')`
+    await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 1`
+    return { run: retryMailsAsOrganizer, act: 'mails-tried', subjectId: null, again: 'ok' }
+  },
+  sendTestMail: async () => {
+    return { run: sendTestMail, act: 'test-mail-sent', subjectId: anyId(), again: 'ok, again' }
+  },
+  blockPerson: async () => {
+    const { id } = await aPerson('Mo')
+    return { run: (actor) => blockPerson(actor, id), act: 'person-removed', subjectId: id, again: 'ok' }
+  },
+  blockAddress: async () => {
+    const run = (actor: Actor) => blockAddress(actor, 'never-seen@example.org')
+    return { run, act: 'person-removed', subjectId: anyId(), again: 'ok' }
+  },
+  unblockPerson: async () => {
+    const { id } = await aPerson('Mo', { removedAt: new Date() })
+    return { run: (actor) => unblockPerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
+  },
+  deletePersonAsOrganizer: async () => {
+    const { id: personId, email } = await aPerson('Mo')
+    const run = (actor: Actor) => deletePersonAsOrganizer(actor, { personId, email, words: false })
+    return { run, act: 'person-forgotten', subjectId: personId, again: 'no-such-person' }
+  },
+  addResource: async () => {
+    const run = (actor: Actor) => addResource(actor, aBook)
+    return { run, act: 'resource-added', subjectId: anyId(), again: 'ok, again' }
+  },
+  editResource: async () => {
+    const { id } = valued(await addResource(await aMember('Ole', 'organizer'), aBook))
+    const run = (actor: Actor) => editResource(actor, id, aBook)
+    return { run, act: 'resource-edited', subjectId: id, again: 'ok, again' }
+  },
+  removeResource: async () => {
+    const { id } = valued(await addResource(await aMember('Ole', 'organizer'), aBook))
+    return { run: (actor) => removeResource(actor, id), act: 'resource-removed', subjectId: id, again: 'ok' }
+  },
+  createEntry: async () => {
+    const run = (actor: Actor) => createEntry(actor, anEntry, 'save')
+    return { run, act: 'entry-created', subjectId: anyId(), again: 'ok, again' }
+  },
+  saveEntry: async () => {
+    const { id } = valued(await createEntry(await aMember('Ole', 'organizer'), anEntry, 'save'))
+    const { revision } = await db().entry.findUniqueOrThrow({ where: { id } })
+    const run = (actor: Actor) => saveEntry(actor, { id, revision }, anEntry, 'save')
+    return { run, act: 'entry-saved', subjectId: id, again: 'edited-meanwhile' }
+  },
+  saveSiteSettings: async () => {
+    const run = (actor: Actor) => saveSiteSettings(actor, settings)
+    return { run, act: 'settings-saved', subjectId: null, again: 'edited-meanwhile' }
+  },
+  saveLogo: async () => {
+    await aSite()
+    return { run: (actor) => saveLogo(actor, png), act: 'logo-saved', subjectId: null, again: 'ok, again' }
+  },
+  removeLogo: async () => {
+    await aSite()
+    valued(await saveLogo(await aMember('Ole', 'organizer'), png))
+    return { run: removeLogo, act: 'logo-removed', subjectId: null, again: 'ok' }
+  },
+  startNotes: async () => {
+    const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
+    return { run: (actor) => startNotes(actor, id), act: 'notes-begun', subjectId: id, again: 'ok' }
+  },
+  saveNotes: async () => {
+    const { id, text } = await pastNotes()
+    const run = (actor: Actor) => saveNotes(actor, id, text)
+    return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }
+  },
+  saveNotesDraft: async () => {
+    const { id, text } = await pastNotes()
+    const run = (actor: Actor) => saveNotesDraft(actor, id, text)
+    return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }
+  },
+  publishNotes: async () => {
+    const { id, text } = await pastNotes()
+    const run = (actor: Actor) => publishNotes(actor, id, text)
+    return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
+  },
+  unpublishNotes: async () => {
+    const { id, text } = await pastNotes('published')
+    const run = (actor: Actor) => unpublishNotes(actor, id, text)
+    return { run, act: 'notes-withdrawn', subjectId: id, again: 'edited-meanwhile' }
+  },
+}

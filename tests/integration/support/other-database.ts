@@ -1,0 +1,39 @@
+import { onTestFinished } from 'vitest'
+import { disconnect } from '#lib/db/client'
+import { env, setEnv } from '#lib/env'
+import { closeRateLimiters } from '#lib/http/rate-limits'
+import { newId } from '#lib/ids'
+import { singleton } from '#lib/singleton'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
+
+/** Creates a second database for this test: without tables, or with those of `template`. Returns its URL. */
+export async function emptyDatabase(template = 'template1'): Promise<string> {
+  const name = `${new URL(databaseUrl).pathname.slice(1)}_${newId().slice(0, 8)}`
+  await rowsOf(databaseUrl, `CREATE DATABASE ${name} TEMPLATE ${template}`)
+  onTestFinished(async () => void (await rowsOf(databaseUrl, `DROP DATABASE ${name} WITH (FORCE)`)))
+  return Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href
+}
+
+/** Lets the site's code use another database until the test ends. */
+export async function switchDatabase(url: string): Promise<void> {
+  onTestFinished(await enterDatabase(url))
+}
+
+/** Lets the site's code use another database. Returns the function that switches back. */
+export async function enterDatabase(url: string): Promise<() => Promise<void>> {
+  const given = env()
+  await forgetDatabase()
+  setEnv({ ...given, databaseUrl: url, directUrl: url })
+
+  return async () => {
+    await forgetDatabase()
+    setEnv(given)
+  }
+}
+
+async function forgetDatabase(): Promise<void> {
+  await Promise.all([disconnect(), closeRateLimiters()])
+  // Copies of a database have boards with the same ids, and a queue remembers its board's state.
+  singleton('board-queues').value = undefined
+}

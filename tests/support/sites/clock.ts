@@ -1,0 +1,78 @@
+import { renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { BrowserContext } from '@playwright/test'
+import { fakeTimeEnv } from '#tests/commands/testing/clock'
+import type { OwnSite } from '#tests/support/sites/own-site'
+
+/** One clock for a site, its database and the browsers. It only goes forward, and no stored time is changed. */
+export class Clock {
+  readonly #site: OwnSite
+  readonly #libfaketime: string
+  readonly #file: string
+  readonly #browsers: BrowserContext[] = []
+  #aheadMs = 0
+
+  constructor(site: OwnSite, libfaketime: string) {
+    this.#site = site
+    this.#libfaketime = libfaketime
+    // PostgreSQL may run under another account, which must be able to read it.
+    this.#file = join(tmpdir(), `quorum-time-${site.port}`)
+  }
+
+  async add(browser: BrowserContext): Promise<void> {
+    await browser.clock.install({ time: Date.now() + this.#aheadMs })
+    this.#browsers.push(browser)
+  }
+
+  /** Starts the site on another day. A running worker would go through the schedule of each skipped minute. */
+  async startDay(moment: Date): Promise<void> {
+    await this.#site.stop()
+    this.#runSiteFrom(moment)
+    await this.#site.start({
+      ...fakeTimeEnv(this.#libfaketime, moment),
+      FAKETIME: undefined,
+      FAKETIME_TIMESTAMP_FILE: this.#file,
+      FAKETIME_NO_CACHE: '1',
+      FAKETIME_FMT: '%s',
+    })
+
+    this.#aheadMs = +moment - Date.now()
+    await Promise.all(this.#browsers.map(({ clock }) => clock.setSystemTime(moment)))
+
+    // The schedule would run this within five minutes.
+    await this.#site.rows(`SELECT graphile_worker.add_job('remind-guests')`)
+  }
+
+  /** Skips ahead while the site runs and pages stay open. */
+  async skipTo(moment: Date): Promise<void> {
+    this.#runSiteFrom(moment)
+    await this.#skipBrowsersTo(moment)
+  }
+
+  /** The same, but the site's clock then stands still, so that a busy machine misses no time limit. */
+  async stopAt(moment: Date): Promise<void> {
+    this.#write(String(+moment / 1000))
+    await this.#skipBrowsersTo(moment)
+  }
+
+  remove(): void {
+    rmSync(this.#file, { force: true })
+  }
+
+  async #skipBrowsersTo(moment: Date): Promise<void> {
+    const skippedMs = Math.max(0, +moment - Date.now() - this.#aheadMs)
+    this.#aheadMs += skippedMs
+    await Promise.all(this.#browsers.map(({ clock }) => clock.fastForward(skippedMs)))
+  }
+
+  #runSiteFrom(moment: Date): void {
+    this.#write(fakeTimeEnv(this.#libfaketime, moment).FAKETIME ?? '')
+  }
+
+  /** Replaces the file at once, since libfaketime reads it whenever a program asks for the time. */
+  #write(setting: string): void {
+    writeFileSync(`${this.#file}.new`, setting)
+    renameSync(`${this.#file}.new`, this.#file)
+  }
+}
