@@ -40,7 +40,10 @@ function powerShellLineOf(home, setting, words) {
 function npmScriptWords(command, args) {
   const script = command === 'start' ? 'npm start' : `npm run ${command.replace('-', ':')}`
 
-  return args ? [script, '--', args] : [script]
+  // PowerShell drops the two dashes unless they are quoted.
+  const dashes = process.platform === 'win32' ? "'--'" : '--'
+
+  return args ? [script, dashes, args] : [script]
 }
 
 /**

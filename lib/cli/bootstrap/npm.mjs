@@ -7,7 +7,8 @@ import { isWindowsOnArm } from '../../programs/installer.mjs'
 
 /** Whether npm, run with this Node, installs all packages that the site's Node needs. */
 export function canInstallWithThisNode() {
-  // npm chooses native packages by its Node's processor, and our own Node may be for another one.
+  // npm picks native packages for the processor of the Node that runs it. The Node that we install may be for another
+  // processor, such as x64 on Windows for Arm.
   if (isWindowsOnArm() || findProgram('nodejs')) return false
 
   // npm silently skips optional packages whose `engines` exclude the Node version, and the native parts of Tailwind,

@@ -14,6 +14,9 @@ const stopCodes = [0, 129, 130, 143, 0xc000013a]
 /** @type {(command: string | undefined) => boolean} */
 const isStartOnWindows = (command) => process.platform === 'win32' && (command === 'start' || command === 'dev')
 
+/** @type {(path: string) => boolean} */
+const isAscii = (path) => /^[ -~]*$/.test(path)
+
 /**
  * Makes the advice the last line of a failed start. The bootstrap exits last, and with the site's exit code.
  * @type {(command: string | undefined) => void}
@@ -30,18 +33,21 @@ export function adviseWslOnFailure(command) {
 }
 
 /**
- * Exits if the database could not be created: initdb sends its own path to the server in Windows' code page, where the
- * server expects UTF-8.
+ * Exits before the installation if initdb would fail: it sends its own path to the server in Windows' code page, where
+ * the server expects UTF-8.
  * @type {(command: string, env: Partial<NodeJS.ProcessEnv>, home: string) => void}
  */
 export function requireAsciiPath(command, env, home) {
-  if (!isStartOnWindows(command) || /^[ -~]*$/.test(programsFolder())) return
+  if (!isStartOnWindows(command) || isAscii(programsFolder())) return
 
   const dataFolders = env.QUORUM_DATA ? [env.QUORUM_DATA] : ['.data/local', '.data/production']
   if (env.DATABASE_URL || dataFolders.some((folder) => existsSync(resolve(home, folder, 'postgres')))) return
 
+  const cure = isAscii(home)
+    ? 'Set QUORUM_PROGRAMS to a folder such as C:\\quorum-programs.'
+    : 'Move Quorum to a folder such as C:\\quorum, and start it there.'
   exitWithError(
     `PostgreSQL for Windows can't run from ${programsFolder()}, because that path has an accent or another character ` +
-      'outside ASCII. Move Quorum to a folder such as C:\\quorum, and start it there.',
+      `outside ASCII. ${cure}`,
   )
 }

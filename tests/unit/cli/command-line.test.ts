@@ -34,6 +34,14 @@ it.each([
   expect(commandLineOf({ home }, 'start', { settings })).toBe(line)
 })
 
+it('quotes npm’s two dashes on Windows, where PowerShell would drop them', () => {
+  pretendSystem({ platform: 'win32' })
+
+  expect(commandLineOf({ home: 'C:/q' }, 'start', { args: '--env-file=a' })).toBe(
+    "cd C:/q; npm start '--' --env-file=a",
+  )
+})
+
 it('repeats the sudo that started this process', () => {
   vi.stubEnv('SUDO_USER', 'someone-else')
 

@@ -66,6 +66,22 @@ it.each<[string, Start]>([
   expect(start(makeClone(), options).stderr).toBe('')
 })
 
+// Other systems cut an exit code to one byte, so this reports it as Windows would.
+it.each([0xc000013a, -1073741510])('says nothing of WSL after Windows’ own code for Ctrl-C, %i', (code) => {
+  const script = `import { adviseWslOnFailure } from './lib/cli/bootstrap/windows.mjs'
+    adviseWslOnFailure('start')
+    process.emit('exit', ${code})`
+  const args = [...optionsToPretend({ platform: 'win32' }), '--input-type=module', '--eval', script]
+
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' })
+})
+
+it('names QUORUM_PROGRAMS if only that path has an accent', () => {
+  const { stderr } = start(makeClone(), { env: { QUORUM_PROGRAMS: join(fakePrograms({}), 'José') } })
+
+  expect(stderr).toMatch(/José.*Set QUORUM_PROGRAMS to/s)
+})
+
 it('asks to move a clone with an accent in its path, before it installs anything', () => {
   const clone = makeClone('José')
 
