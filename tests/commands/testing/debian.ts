@@ -14,13 +14,16 @@ const isRoot = () => process.getuid?.() === 0
 
 /**
  * Whether this account may install packages: as root, or with sudo without a password, since no one may be there to
- * type it.
+ * type it. With `-k`, a password that was typed a moment ago for something else doesn't count.
  */
 export async function mayInstall(run = runChildProgram): Promise<boolean> {
-  return isRoot() || (await run('sudo', ['-n', 'true'])).code === 0
+  return isRoot() || (await run('sudo', ['-k', '-n', 'true'])).code === 0
 }
 
-/** Installs packages on Debian or Ubuntu, and returns how apt ended. Null on other systems, and without the right to. */
+/**
+ * Installs packages on Debian or Ubuntu, and returns how apt ended. Returns null on other systems, or if this account may
+ * not install.
+ */
 export async function installWithApt(packages: string[], run = runChildProgram): Promise<RunResult | null> {
   if (!existsSync('/etc/debian_version') || !(await mayInstall(run))) return null
 

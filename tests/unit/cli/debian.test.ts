@@ -31,13 +31,13 @@ describe('installing the programs that tests need', needs('Debian', existsSync('
 
   it('uses sudo without a password, as on GitHub', async () => {
     expect(await commandsFor({ uid: 1001, hasSudo: true })).toEqual([
-      'sudo -n true',
+      'sudo -k -n true',
       expect.stringMatching(/^sudo -n env DEBIAN_FRONTEND=noninteractive .* apt-get update$/),
       expect.stringMatching(/^sudo -n env DEBIAN_FRONTEND=noninteractive .* apt-get install .* pgbouncer zsh$/),
     ])
   })
 
   it('installs nothing if sudo asks for a password', async () => {
-    expect(await commandsFor({ uid: 1001, hasSudo: false })).toEqual(['sudo -n true'])
+    expect(await commandsFor({ uid: 1001, hasSudo: false })).toEqual(['sudo -k -n true'])
   })
 })
