@@ -5,9 +5,9 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { readSources } from '#tests/architecture/files'
-import { type CheckPlan, planCheck } from '#tests/commands/testing/check-plan'
+import { type CheckPlan, planCheck, planWholeCheck } from '#tests/commands/testing/check-plan'
 import { runFiles } from '#tests/commands/testing/files'
-import { changedTypes, lint, lintFiles, types, vitest } from '#tests/commands/testing/suites'
+import { incrementalTypes, lint, lintFiles, types, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
 import { uncommittedFiles } from '#tests/commands/testing/uncommitted'
 
@@ -21,7 +21,8 @@ await runCommand(async (lifecycle) => {
 
   const tally = newTally()
   if (files.length > 0) await runFiles(lifecycle, tally, { files })
-  else await runChecks(lifecycle, tally, planCheck(values.all ? [] : uncommittedFiles(root), readSources()))
+  else if (values.all) await runChecks(lifecycle, tally, planWholeCheck(readSources()))
+  else await runChecks(lifecycle, tally, planCheck(uncommittedFiles(root), readSources()))
   process.exitCode = printSummary(tally) ? 0 : 1
 })
 
@@ -32,7 +33,7 @@ async function runChecks(lifecycle: Lifecycle, tally: Tally, plan: CheckPlan): P
 
   const [typed] = await lifecycle.open(() =>
     Promise.all([
-      tally.run('types', changed ? changedTypes : types),
+      tally.run('types', changed ? incrementalTypes : types),
       tally.run('lint', changed ? () => lintFiles(changed) : lint),
     ]),
   )
@@ -42,5 +43,5 @@ async function runChecks(lifecycle: Lifecycle, tally: Tally, plan: CheckPlan): P
   if (typed.failed === 0) await lifecycle.open(() => tally.run('unit and architecture', unit))
   else printStep('unit and architecture: not run, fix the types first')
 
-  if (leftOut.length > 0) console.log(`\nLeft out:\n${leftOut.map((line) => `  ${line}`).join('\n')}`)
+  console.log(`\nLeft out:\n${leftOut.map((line) => `  ${line}`).join('\n')}`)
 }

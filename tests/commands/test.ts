@@ -14,6 +14,6 @@ await runTier('quick', async ({ tally, project, browser }) => {
   await tally.run('lint', lint)
   await tally.run('unit and architecture', project('unit'))
   await browsers
-  // These keep all cores busy, and beside the browsers many would seem too long for this tier.
+  // Integration tests keep all cores busy. Beside the browsers, many of their files would be reported as too long.
   await tally.run('integration', project('integration'))
 })

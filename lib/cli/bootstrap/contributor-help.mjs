@@ -20,7 +20,7 @@ export const contributorHelp = {
   check: {
     does: 'Run types, lint and unit tests for the uncommitted changes, or only these test files.',
     takes: '[FILE...]',
-    options: [['--all', 'check all files, as in a clone without changes']],
+    options: [['--all', 'check the whole project, as in a clone without changes']],
   },
   build: { does: 'Make the production build.', takes: '', options: [envFile] },
   lint: { does: 'Check lint and formatting.', takes: '', options: [] },

@@ -23,8 +23,7 @@ export function replaceFile(file: string, text: string, { mode = 0o644, gid = 0 
 }
 
 /** An example without its first comment, which says how to install it by hand. */
-const exampleOf = (name: string) =>
-  readFileSync(join(root, 'lib', 'cli', 'deploy', name), 'utf8').replace(/^(?:#.*\n)+/, '')
+const exampleOf = (name: string) => readFileSync(join(root, 'lib/cli/deploy', name), 'utf8').replace(/^(?:#.*\n)+/, '')
 
 export function unitTextOf(folder: string, script: string): string {
   return (

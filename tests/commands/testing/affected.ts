@@ -25,7 +25,7 @@ export function affectedBy(changed: string[], sources: Source[]): Set<string> {
   const code = sources.filter(({ path }) => /\.(?:tsx?|mjs)$/.test(path))
   const users = usersByPath(code)
 
-  // A folder is affected only by its own files. Otherwise, naming one would depend on all that they import.
+  // A source that names a folder is affected by the files in it, but not by what those files import.
   const usersOfFolders = changed.flatMap(foldersOf).flatMap((folder) => users.get(folder) ?? [])
   const affected = new Set([...changed, ...usersOfFolders, ...code.filter(searchesFiles).map(({ path }) => path)])
   for (const path of affected) for (const user of users.get(path) ?? []) affected.add(user)
@@ -52,8 +52,11 @@ function pathsNamedBy({ path, text }: Source): string[] {
   const withoutImports = text.replace(/^(?:import|export)\s[^'=]*\sfrom '[^']+'/gm, '')
   const strings = withoutImports.match(/(?<=['`])[\w./-]+(?=['`]|\$\{)/g) ?? []
 
+  // Outside the tests, a single word such as 'app' rarely means a folder.
+  const names = strings.filter((name) => /\w/.test(name) && (/[./]/.test(name) || path.startsWith('tests/')))
+
   // A relative path starts at the file, or at the root if it is in a script for another process.
-  const paths = strings.flatMap((name) => (name.startsWith('.') ? [join(dirname(path), name), join(name)] : name))
+  const paths = names.flatMap((name) => (name.startsWith('.') ? [join(dirname(path), name), join(name)] : name))
   return paths.map((named) => named.replace(/\/$/, ''))
 }
 

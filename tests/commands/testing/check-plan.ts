@@ -2,36 +2,66 @@ import type { Source } from '#tests/architecture/files'
 import { affectedBy, findUsedByAll } from '#tests/commands/testing/affected'
 import { hasMark } from '#tests/support/runner/tiers'
 
-/** What `npm run check` does. `changed` is null if it checks all types and lints all files. */
+/** What `npm run check` does. `changed` is null if it checks the whole project. */
 export type CheckPlan = { changed: string[] | null; unitFiles: string[]; intro: string; leftOut: string[] }
 
-const isUnitFile = ({ path }: Source) => /^tests\/(?:unit\/.*|architecture)\.test\.tsx?$/.test(path)
+/** The paths of the unit files, by whether `check` may run them. */
+type UnitFiles = { usual: string[]; tooLong: string[] }
+
+const otherKinds = 'integration and browser tests: npm test, npm run test:slow'
+
+const isUnitFile = (path: string) => /^tests\/(?:unit\/.*|architecture)\.test\.tsx?$/.test(path)
 const isTestFile = (path: string) => /^tests\/.*\.(?:test|spec)\.tsx?$/.test(path)
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 
-/** Plans to check what these files affect. Without any, or if all depend on one of them, it plans to check all. */
+/** Plans to check what these files affect. Without any, or if all tests depend on one, that is the whole project. */
 export function planCheck(changed: string[], sources: Source[]): CheckPlan {
-  const unit = sources.filter(isUnitFile)
-  const inCheck = unit.filter(({ path, text }) => changed.includes(path) || !hasMark(text, 'not-in-check'))
-  const allUnitFiles = inCheck.map(({ path }) => path)
+  if (changed.length === 0) return planWholeCheck(sources)
 
   const usedByAll = findUsedByAll(changed)
-  if (changed.length === 0 || usedByAll) {
-    const intro = usedByAll ? `checking all files, because ${usedByAll} has changed` : 'checking all files'
-    return { changed: null, unitFiles: allUnitFiles, intro, leftOut: [] }
-  }
+  if (!usedByAll) return planPartialCheck(changed, sources)
 
+  const whole = planWholeCheck(sources)
+  return { ...whole, intro: `${whole.intro}, because ${usedByAll} has changed` }
+}
+
+/** Plans to check all types and lint, and all unit files but the longest. */
+export function planWholeCheck(sources: Source[]): CheckPlan {
+  const { usual, tooLong } = unitFilesOf(sources)
+  const leftOut = [`${counted(tooLong.length, 'long unit file')}, and ${otherKinds}`]
+
+  return { changed: null, unitFiles: usual, intro: 'checking the whole project', leftOut }
+}
+
+function planPartialCheck(changed: string[], sources: Source[]): CheckPlan {
+  const { usual, tooLong } = unitFilesOf(sources)
   const affected = affectedBy(changed, sources)
-  const unitFiles = allUnitFiles.filter((path) => affected.has(path))
+
+  const unitFiles = [...usual.filter((path) => affected.has(path)), ...tooLong.filter((path) => changed.includes(path))]
   const intro = `checking ${counted(changed.length, 'changed file')}, with ${counted(unitFiles.length, 'unit file')}`
 
-  const others = allUnitFiles.length - unitFiles.length
-  const otherTests = sources.filter(
-    ({ path }) => isTestFile(path) && changed.includes(path) && !unitFiles.includes(path),
-  )
+  const unaffected = usual.filter((path) => !affected.has(path))
+  const affectedButLong = tooLong.filter((path) => affected.has(path) && !unitFiles.includes(path))
+  const otherTests = sources
+    .map(({ path }) => path)
+    .filter((path) => changed.includes(path) && isTestFile(path) && !isUnitFile(path))
   const leftOut = [
-    `${counted(others, 'unit file')}, and the lint of unchanged files: npm run check -- --all`,
-    ...otherTests.map(({ path }) => `a changed test of another kind: npm run check -- ${path}`),
+    `${counted(unaffected.length, 'unaffected unit file')}, and the lint of unchanged files: npm run check -- --all`,
+    otherKinds,
+    ...commandFor('affected, but too long for check', affectedButLong),
+    ...commandFor('changed, but no unit file', otherTests),
   ]
   return { changed, unitFiles, intro, leftOut }
+}
+
+function unitFilesOf(sources: Source[]): UnitFiles {
+  const unit = sources.filter(({ path }) => isUnitFile(path))
+  const tooLong = unit.filter(({ text }) => hasMark(text, 'not-in-check')).map(({ path }) => path)
+
+  return { usual: unit.map(({ path }) => path).filter((path) => !tooLong.includes(path)), tooLong }
+}
+
+/** A line with the command that runs these files; none without files. */
+function commandFor(reason: string, files: string[]): string[] {
+  return files.length > 0 ? [`${reason}: npm run check -- ${files.join(' ')}`] : []
 }

@@ -37,11 +37,11 @@ const results = (name: string) => join('tests', '.results', `${name}.json`)
 /** Checks all types anew, because the results of earlier runs can contain outdated errors. */
 export function types(): Promise<Count> {
   rmSync(join(root, 'tsconfig.tsbuildinfo'), { force: true })
-  return changedTypes()
+  return incrementalTypes()
 }
 
-/** Checks the types that have changed since the last run, including Next's route types. */
-export async function changedTypes(): Promise<Count> {
+/** Checks all types, including Next's route types, and reuses the last run's results where it can. */
+export async function incrementalTypes(): Promise<Count> {
   const made = await runTool('next', ['typegen'])
   if (made.code !== 0) return countAsOneTest(made)
   return countAsOneTest(await runTool('tsc', ['--checkers', '2']))

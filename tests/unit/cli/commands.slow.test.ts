@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { freePort } from '#tests/support/network/ports'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it starts each command in a new process.
 
 /** Runs a command with invalid arguments, without the bootstrap, and returns its output. */
 function call(

@@ -8,7 +8,7 @@ import { fakePrograms } from '#tests/support/runner/fake-programs'
 import { serveLocally } from '#tests/unit/cli/serve-locally'
 import { optionsToPretend } from '#tests/unit/support/pretend-system'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it runs npm several times.
 
 const bootstrap = new URL('../../../lib/cli/bootstrap', import.meta.url).href
 

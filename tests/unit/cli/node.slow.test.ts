@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it starts Node many times.
 
 type Machine = { version: string; latin1?: boolean; offline?: boolean }
 

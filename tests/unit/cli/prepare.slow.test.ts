@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { fakePrograms } from '#tests/support/runner/fake-programs'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it starts several programs.
 
 type Clone = { fails?: boolean; hasPackages?: boolean }
 

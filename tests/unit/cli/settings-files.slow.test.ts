@@ -7,7 +7,7 @@ import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
 import { resolveSettings, SettingsError } from '../../../lib/cli/bootstrap/settings.mjs'
 import { environmentNames, settingProblemsOf } from '../../../lib/env-rules.mjs'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it reads many generated files.
 
 let home: string
 let warnings: string[]

@@ -6,7 +6,7 @@ import { isInSiteFonts, type LinkPreviewContent, LinkPreviewImage } from '#compo
 import { canDrawText, drawText } from '#lib/images/draw-text'
 import { renderPreviewPng } from '#lib/images/link-preview'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it draws many pictures.
 
 const facts: LinkPreviewContent = {
   kicker: 'Distributed Systems Coffee Chat',

@@ -5,7 +5,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/text/fidelity'
 import { calendarOf, readFiles } from '#tests/support/text/imports'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it converts many generated pages.
 
 const some = <T>(one: fc.Arbitrary<T>, most: number) => fc.array(one, { minLength: 1, maxLength: most })
 const name = fc.stringMatching(/^[a-z]{3}[éßя語]?$/).map((letters) => `q${letters}`)

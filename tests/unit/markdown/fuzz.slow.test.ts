@@ -7,7 +7,7 @@ import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdown } from '#lib/markdown/render'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it renders many damaged texts.
 
 const site = 'https://site.example.org'
 const piece = fc.constantFrom(

@@ -2,7 +2,7 @@ import type { Nodes } from 'hast'
 import { expect, it } from 'vitest'
 import { renderMarkdown } from '#lib/markdown/render'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it renders texts of the greatest size.
 
 const most = 40_000
 const mostNodes = 20_000

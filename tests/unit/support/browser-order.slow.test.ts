@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runTool } from '#lib/cli/command/run'
 import { playwrightArgs } from '#tests/commands/testing/suites'
 
-// @not-in-check because it takes about ten seconds or more.
+// @not-in-check because it starts Playwright three times.
 
 // Runs Playwright itself, with our projects, on files that have the names of ours and need no browser.
 

@@ -9,6 +9,7 @@ const library = {
   'lib/view.ts': "import { rule } from './rules.ts'",
   'lib/cli/run.mjs': "import { step } from './steps.mjs'",
   'lib/catalogs.ts': "readFileSync(join('lib/catalogs', name))",
+  'lib/words.ts': "type Picture = 'app' | 'banner'\ntext.split('.')",
   'tests/support/sources.ts': "globSync('lib/**')",
 }
 
@@ -38,6 +39,8 @@ describe('a unit file', () => {
   it.each([
     ['imports other files', "import { rule } from '#lib/rules'", 'lib/view.ts'],
     ['imports only types, which tsc checks', "import type { Rule } from '../../lib/rules.ts'", 'lib/rules.ts'],
+    ['imports code with a word that is also a folder', "import { word } from '#lib/words'", 'app/page.tsx'],
+    ['imports code with a dot in a string', "import { word } from '#lib/words'", 'lib/rules.ts'],
     ['reads other files', "readFileSync('docs/api.md')", 'docs/board.md'],
   ])('is left out if it %s', (_, text, changed) => expect(runs(text, changed)).toBe(false))
 })
@@ -63,8 +66,10 @@ describe('the plan', () => {
       unitFiles: [test, 'tests/unit/b.slow.test.tsx', 'tests/architecture.test.ts'],
       intro: 'checking 2 changed files, with 3 unit files',
       leftOut: [
-        '1 unit file, and the lint of unchanged files: npm run check -- --all',
-        'a changed test of another kind: npm run check -- tests/integration/e.test.ts',
+        '1 unaffected unit file, and the lint of unchanged files: npm run check -- --all',
+        'integration and browser tests: npm test, npm run test:slow',
+        'affected, but too long for check: npm run check -- tests/unit/c.slow.test.ts',
+        'changed, but no unit file: npm run check -- tests/integration/e.test.ts',
       ],
     })
   })
@@ -73,14 +78,19 @@ describe('the plan', () => {
     expect(planCheck(['tests/unit/c.slow.test.ts'], sources).unitFiles).toContain('tests/unit/c.slow.test.ts')
   })
 
-  it('checks all if nothing has changed', () => {
-    expect(planCheck([], sources)).toMatchObject({ changed: null, unitFiles: all, intro: 'checking all files' })
+  it('checks all but the longest files if nothing has changed, and says so', () => {
+    expect(planCheck([], sources)).toEqual({
+      changed: null,
+      unitFiles: all,
+      intro: 'checking the whole project',
+      leftOut: ['1 long unit file, and integration and browser tests: npm test, npm run test:slow'],
+    })
   })
 
   it.each(['package-lock.json', 'biome.json', 'vitest.config.ts', 'prisma/schema/events.prisma'])(
     'checks all if %s has changed, and says why',
     (path) => {
-      const intro = `checking all files, because ${path} has changed`
+      const intro = `checking the whole project, because ${path} has changed`
 
       expect(planCheck(['lib/rules.ts', path], sources)).toMatchObject({ changed: null, unitFiles: all, intro })
     },
