@@ -79,7 +79,7 @@ export default defineConfig({
       HOST: '127.0.0.1',
       BACKUPS: 'off',
       QUORUM_DATA: `.data/e2e/${port}`,
-      // Runs only during provider.spec.ts.
+      // Runs only during provider.slow.spec.ts.
       OIDC_ISSUER: `http://127.0.0.1:${process.env.QUORUM_E2E_OIDC_PORT}`,
       OIDC_CLIENT_ID: oidcClient.clientId,
       OIDC_CLIENT_SECRET: oidcClient.clientSecret,

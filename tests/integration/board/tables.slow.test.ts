@@ -32,7 +32,7 @@ import {
   watch,
 } from '#tests/integration/support/board'
 import { exported } from '#tests/integration/support/community'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { valued } from '#tests/support/community/factories'
 import { resetDatabase } from '#tests/support/database/database'
 
@@ -156,7 +156,7 @@ it('goes on at both tables after a backup is restored, and keeps the closing rou
   const restored = async () => {
     const before = (await readBoard(db(), boardId))?.board
     const { file } = await saveBackup(folder, env().databaseUrl)
-    const target = await emptyDatabase(inject('database').template)
+    const target = await copyOfDatabase(inject('database').template)
     await restoreBackup(target, file)
     await switchDatabase(target)
     expect((await readBoard(db(), boardId))?.board).toEqual(before)

@@ -20,7 +20,7 @@ import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { saveAccessSettings } from '#lib/site/store'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { copyOfDatabase, emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { databaseUrl } from '#tests/support/database/database'
 import { fingerprint } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
@@ -102,7 +102,7 @@ async function aBackupForMembersOnly(): Promise<string> {
 
 it('keeps a site for members only, also when it moves online', async () => {
   const file = await aBackupForMembersOnly()
-  const target = await emptyDatabase(migrated)
+  const target = await copyOfDatabase(migrated)
 
   expect(await restoreBackup(target, file)).toMatchObject({ access: 'members' })
   await switchDatabase(target)
@@ -113,7 +113,7 @@ it('keeps a site for members only, also when it moves online', async () => {
 
 it('restores no site for members only under a running server, which takes it for public', async () => {
   const file = await aBackupForMembersOnly()
-  const target = await emptyDatabase(migrated)
+  const target = await copyOfDatabase(migrated)
   const listener = newClient(target, 'quorum-listen')
   await listener.connect()
 
@@ -143,7 +143,7 @@ it('is a consistent snapshot while others write', async () => {
   expect(parts.length).toBeGreaterThan(1)
   const file = join(folder, 'moment.gz')
   await writeFile(file, Buffer.concat(parts))
-  const target = await emptyDatabase(migrated)
+  const target = await copyOfDatabase(migrated)
   await restoreBackup(target, file)
   expect(await contentOf(target)).toEqual(before)
   expect(await contentOf(databaseUrl)).not.toEqual(before)
@@ -223,7 +223,7 @@ const hostile: [string, string][] = [
 it('does not run SQL from table or column names in a file', async () => {
   const file = join(folder, 'hostile.gz')
   const text = gunzipSync((await aBackup()).whole).toString('utf8')
-  const target = await emptyDatabase(migrated)
+  const target = await copyOfDatabase(migrated)
   for (const [from, to] of hostile) {
     expect(text).toContain(from)
     await writeFile(file, gzipSync(text.replace(from, to)))
@@ -239,7 +239,7 @@ it('restores only into an empty database, once, and again after a failure', asyn
   const { whole, content } = await aBackup()
   const file = join(folder, 'whole.gz')
   await writeFile(file, whole)
-  const target = await emptyDatabase(migrated)
+  const target = await copyOfDatabase(migrated)
   const breaking = join(folder, 'breaking.gz')
   const text = gunzipSync(whole).toString('utf8')
   await writeFile(breaking, gzipSync(text.replace('zoe@example.org\t', 'zoe@example.org\ttoo many\t')))

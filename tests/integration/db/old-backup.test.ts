@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { restoreBackup } from '#lib/db/backup/restore'
+import { db } from '#lib/db/client'
 import { backupFileOf } from '#tests/integration/db/released-site'
-import { emptyDatabase } from '#tests/integration/support/other-database'
-import { rowsOf } from '#tests/support/database/rows'
+import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { expectRowsOf } from './backup-rows.ts'
 
 // @essential because an old backup must open.
@@ -15,5 +15,6 @@ it('opens a backup of 0.1.0 with all rows, as a public site', async () => {
   await restoreBackup(url, backupFileOf('0.1.0'))
 
   await expectRowsOf('0.1.0', url)
-  expect(await rowsOf(url, 'SELECT * FROM "Site"')).toMatchObject([{ access: 'public', memberDomains: [] }])
+  await switchDatabase(url)
+  expect(await db().site.findMany()).toMatchObject([{ access: 'public', memberDomains: [] }])
 })

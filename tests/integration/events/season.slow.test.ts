@@ -1,5 +1,5 @@
 import { expect, inject, it, onTestFinished } from 'vitest'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { installClock } from '#tests/season/clock'
 import { playSeason, type Report } from '#tests/season/season'
 import { userStepKinds } from '#tests/season/step'
@@ -10,7 +10,7 @@ import { userStepKinds } from '#tests/season/step'
 const seeds = [20, 40, 41, 42]
 
 it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
-  const url = await emptyDatabase(inject('database').template)
+  const url = await copyOfDatabase(inject('database').template)
   onTestFinished(await installClock(url))
   await switchDatabase(url)
   const reports: Report[] = []

@@ -1,9 +1,11 @@
 import { inject } from 'vitest'
-import { newId } from '#lib/ids'
 import { singleton } from '#lib/singleton'
-import { emptyDatabase, enterDatabase, switchDatabase } from '#tests/integration/support/other-database'
-import { databaseUrl } from '#tests/support/database/database'
-import { rowsOf } from '#tests/support/database/rows'
+import {
+  copyOfDatabase,
+  createDatabase,
+  enterDatabase,
+  switchDatabase,
+} from '#tests/integration/support/other-database'
 
 /** How to make a template. `fill` runs while the site's code uses the new database. */
 type Recipe<T> = { key: string; start: 'without-tables' | 'migrated'; fill(url: string): Promise<T> }
@@ -20,7 +22,7 @@ export async function aCopyOf<T>(recipe: Recipe<T>): Promise<{ url: string; made
   const template = (templates.get(recipe.key) as Template<T> | undefined) ?? (await makeTemplate(recipe))
   templates.set(recipe.key, template)
 
-  return { url: await emptyDatabase(template.name), made: structuredClone(template.made) }
+  return { url: await copyOfDatabase(template.name), made: structuredClone(template.made) }
 }
 
 /** The same, and lets the site's code use the copy until the test ends. `env().databaseUrl` then has its URL. */
@@ -31,11 +33,7 @@ export async function switchToCopyOf<T>(recipe: Recipe<T>): Promise<T> {
 }
 
 async function makeTemplate<T>({ start, fill }: Recipe<T>): Promise<Template<T>> {
-  const { prefix, template: migrated } = inject('database')
-  // At its end, the run drops all databases with its prefix.
-  const name = `${prefix}filled_${newId().slice(0, 8)}`
-  const url = Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href
-  await rowsOf(databaseUrl, `CREATE DATABASE ${name} TEMPLATE ${start === 'migrated' ? migrated : 'template1'}`)
+  const { name, url } = await createDatabase(start === 'migrated' ? inject('database').template : 'template1')
 
   const leave = await enterDatabase(url)
   try {

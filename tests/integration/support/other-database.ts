@@ -7,12 +7,23 @@ import { singleton } from '#lib/singleton'
 import { databaseUrl } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'
 
-/** Creates a second database for this test: without tables, or with those of `template`. Returns its URL. */
-export async function emptyDatabase(template = 'template1'): Promise<string> {
+/** Creates a second database for this test, without tables. Returns its URL. */
+export function emptyDatabase(): Promise<string> {
+  return copyOfDatabase('template1')
+}
+
+/** The same with the tables and rows of `template`. */
+export async function copyOfDatabase(template: string): Promise<string> {
+  const { name, url } = await createDatabase(template)
+  onTestFinished(async () => void (await rowsOf(databaseUrl, `DROP DATABASE ${name} WITH (FORCE)`)))
+  return url
+}
+
+/** Creates a copy of `template` that outlasts the test. Its name starts with the worker's, so the run drops it at its end. */
+export async function createDatabase(template: string): Promise<{ name: string; url: string }> {
   const name = `${new URL(databaseUrl).pathname.slice(1)}_${newId().slice(0, 8)}`
   await rowsOf(databaseUrl, `CREATE DATABASE ${name} TEMPLATE ${template}`)
-  onTestFinished(async () => void (await rowsOf(databaseUrl, `DROP DATABASE ${name} WITH (FORCE)`)))
-  return Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href
+  return { name, url: Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href }
 }
 
 /** Lets the site's code use another database until the test ends. */

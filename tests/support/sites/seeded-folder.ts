@@ -12,8 +12,8 @@ import { fakeTimeEnv } from '#tests/commands/testing/clock'
 // Test sites copy a data folder that `npm run seed` has filled, which saves initdb, the migrations and the seeding.
 // Each site still schedules the sample's upcoming events, and stores what depends on its address, when it starts.
 
-/** A seeded folder. It is seeded again, with the variables in `clock`, whenever `time` or the code has changed. */
-type Original = { name: string; time: string; clock: Record<string, string> }
+/** A seeded folder. It is seeded again, with the variables in `clock`, whenever `key` or the code has changed. */
+type Original = { name: string; key: string; clock: Record<string, string> }
 
 const originals = resolve('.data', 'e2e', 'seeded')
 
@@ -24,15 +24,15 @@ const minute = 60_000
 
 /** Fills a new data folder with the sample community as of now. */
 export function copySample(folder: string): Promise<void> {
-  return copyOriginal({ name: 'now', time: periodOf(new Date(), process.env.FAKETIME), clock: {} }, folder)
+  return copyOriginal({ name: 'now', key: periodOf(new Date(), process.env.FAKETIME), clock: {} }, folder)
 }
 
 /** The same for a site whose clock starts at `moment`. */
 export function copySampleAt(moment: Date, libfaketime: string, folder: string): Promise<void> {
   // Seeding takes a while, and no row may be dated after the site's start.
   const earlier = new Date(+moment - 10 * minute)
-  const time = earlier.toISOString()
-  return copyOriginal({ name: 'other-date', time, clock: fakeTimeEnv(libfaketime, earlier) }, folder)
+  const key = earlier.toISOString()
+  return copyOriginal({ name: 'other-date', key, clock: fakeTimeEnv(libfaketime, earlier) }, folder)
 }
 
 /**
@@ -56,9 +56,9 @@ async function copyOriginal(original: Original, to: string): Promise<void> {
   await withLock(`${from}.lock`, copy, 10 * minute)
 }
 
-async function ensureSeeded(folder: string, { time, clock }: Original): Promise<void> {
-  // The name of the build's folder is a hash of the sources.
-  const stamp = [currentBuildFolder(), time, await readFile(import.meta.filename, 'utf8')].join('\n')
+async function ensureSeeded(folder: string, { key, clock }: Original): Promise<void> {
+  // The name of the build's folder is a hash of the site's sources, which don't include this file.
+  const stamp = [currentBuildFolder(), key, await readFile(import.meta.filename, 'utf8')].join('\n')
   const stampFile = join(folder, 'stamp')
   if (existsSync(stampFile) && (await readFile(stampFile, 'utf8')) === stamp) return
 

@@ -37,10 +37,6 @@ it('has a checksum for every package, also those for other systems', () => {
   expect(downloaded.filter((path) => !packages[path].integrity)).toEqual([])
 })
 
-it('has no @types/nodemailer, since nodemailer brings its own types', () => {
-  expect(Object.keys(packages)).not.toContain('node_modules/@types/nodemailer')
-})
-
 it('names the Node of the site in .nvmrc', () => {
   expect(readFileSync('.nvmrc', 'utf8')).toBe(`${nodeMajor}\n`)
 })

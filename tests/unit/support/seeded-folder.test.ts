@@ -8,7 +8,7 @@ it('copies a seeded folder within one half hour', () => {
   expect(at('12:30:00')).not.toBe(at('12:00:00'))
 })
 
-it('copies none from the sample’s previous day', () => {
+it('copies none from the sample’s previous day, however long the period', () => {
   expect(at('00:00:00')).not.toBe(periodOf(new Date('2027-03-09T23:59:59-08:00')))
 })
 
