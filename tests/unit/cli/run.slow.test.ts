@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { runChildProgram, runTool } from '#lib/cli/command/run'
 
-// @not-in-check because it starts Prisma and Next.
+// @not-in-check because it starts several programs.
 
 it("runs programs with our own Node, not the machine's", async () => {
   const others = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node'))
