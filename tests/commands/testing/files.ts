@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
 import { Refusal } from '#lib/cli/command/refusal'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
@@ -23,14 +23,28 @@ export function inOrderEnv(files: string[]): Record<string, string> {
   return { QUORUM_TEST_WORKERS: '1', QUORUM_TEST_ORDER: JSON.stringify(files) }
 }
 
+/**
+ * The path of a test file, whose `.slow` may be left out. Anything else, such as a folder or a part of a name, stays as
+ * it is.
+ * @throws Refusal for a missing file, which the runners would pass over if another file exists
+ */
+export function findTestFile(name: string): string {
+  if (!/^(?:\.\/)?tests\/.*\.tsx?$/.test(name) || existsSync(name)) return name
+
+  const slow = name.replace(/\.(?:test|spec)\.tsx?$/, '.slow$&')
+  if (!existsSync(slow)) throw new Refusal(`There is no test file ${name}.`)
+  return slow
+}
+
 /** Runs only these test files, of any kind. For those that need a site, it builds and starts one. */
 export async function runFiles(
   lifecycle: Lifecycle,
   tally: Tally,
   { files, env = {} }: { files: string[]; env?: Record<string, string> },
 ): Promise<void> {
-  const browser = files.filter(isBrowser)
-  const other = files.filter((file) => !isBrowser(file))
+  const found = files.map(findTestFile)
+  const browser = found.filter(isBrowser)
+  const other = found.filter((file) => !isBrowser(file))
 
   await lifecycle.open(ensurePrismaClient)
   if (other.some(needsBuild)) await lifecycle.open(ensureBuild)

@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { readSources } from '#tests/architecture/files'
+import { findTestFile } from '#tests/commands/testing/files'
 import { newTally, printSummary } from '#tests/commands/testing/tally'
 import { filesTooLong } from '#tests/commands/testing/too-long'
 import { hasMark, tierOf } from '#tests/support/runner/tiers'
@@ -16,6 +17,16 @@ it.each([
   ['tests/unit/slow.test.ts', 'quick'],
   ['slow-phone.spec.ts', 'quick'],
 ])('takes the tier from the name %s', (file, tier) => expect(tierOf(file)).toBe(tier))
+
+it.each([
+  ['tests/unit/lru.test.ts', 'tests/unit/lru.test.ts'],
+  ['tests/e2e/cafe.spec.ts', 'tests/e2e/cafe.slow.spec.ts'],
+  ['votes.test.ts', 'votes.test.ts'],
+])('runs %s as %s', (name, file) => expect(findTestFile(name)).toBe(file))
+
+it('refuses to run a test file that is in neither tier', () => {
+  expect(() => findTestFile('tests/unit/missing.test.ts')).toThrow('no test file tests/unit/missing.test.ts')
+})
 
 it('names the quick files whose tests together reach the limit of their kind, the longest first', () => {
   const tests = [
