@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { runTool } from '#lib/cli/command/run'
 import { hasFailed, type Result, resultsIn, workerOrdersIn } from '#tests/commands/testing/results'
+import { runTscAnew, runTscIncrementally } from '#tests/commands/testing/tsc'
 
 /** The result of a suite. A check that has no tests, such as lint, counts as one test. */
 export type Count = {
@@ -34,17 +35,19 @@ type SuiteOptions = { env?: Record<string, string> }
 
 const results = (name: string) => join('tests', '.results', `${name}.json`)
 
-/** Checks all types anew, because the results of earlier runs can contain outdated errors. */
+/** Checks all types, including Next's route types. Ignores earlier results, which can contain outdated errors. */
 export function types(): Promise<Count> {
-  rmSync(join(root, 'tsconfig.tsbuildinfo'), { force: true })
-  return incrementalTypes()
+  return checkTypes(runTscAnew)
 }
 
-/** Checks all types, including Next's route types, and reuses the last run's results where it can. */
-export async function incrementalTypes(): Promise<Count> {
+/** The same, but reuses the last run's results where it can. */
+export function incrementalTypes(): Promise<Count> {
+  return checkTypes(runTscIncrementally)
+}
+
+async function checkTypes(runTsc: typeof runTscAnew): Promise<Count> {
   const made = await runTool('next', ['typegen'])
-  if (made.code !== 0) return countAsOneTest(made)
-  return countAsOneTest(await runTool('tsc', ['--checkers', '2']))
+  return countAsOneTest(made.code === 0 ? await runTsc(root) : made)
 }
 
 /** Runs Biome's linter and formatter check. */
