@@ -22,7 +22,8 @@ export function findUsedByAll(changed: string[]): string | undefined {
 
 /** The changed files, and all sources that use one of them, directly or through others. */
 export function affectedBy(changed: string[], sources: Source[]): Set<string> {
-  const code = sources.filter(({ path }) => /\.(?:tsx?|mjs)$/.test(path))
+  // Vitest's configuration names the setup of whole sites, so a test that loads it would depend on every file.
+  const code = sources.filter(({ path }) => /\.(?:tsx?|mjs)$/.test(path) && path !== 'vitest.config.ts')
   const users = usersByPath(code)
 
   // A source that names a folder is affected by the files in it, but not by what those files import.

@@ -9,6 +9,7 @@ const library = {
   'lib/view.ts': "import { rule } from './rules.ts'",
   'lib/cli/run.mjs': "import { step } from './steps.mjs'",
   'lib/catalogs.ts': "readFileSync(join('lib/catalogs', name))",
+  'vitest.config.ts': "globalSetup: ['lib/view.ts']",
   'lib/words.ts': "type Picture = 'app' | 'banner'\ntext.split('.')",
   'tests/support/sources.ts': "globSync('lib/**')",
 }
@@ -41,6 +42,7 @@ describe('a unit file', () => {
     ['imports only types, which tsc checks', "import type { Rule } from '../../lib/rules.ts'", 'lib/rules.ts'],
     ['imports code with a word that is also a folder', "import { word } from '#lib/words'", 'app/page.tsx'],
     ['imports code with a dot in a string', "import { word } from '#lib/words'", 'lib/rules.ts'],
+    ['loads the configuration, which names a setup', "import ours from '../../vitest.config.ts'", 'lib/rules.ts'],
     ['reads other files', "readFileSync('docs/api.md')", 'docs/board.md'],
   ])('is left out if it %s', (_, text, changed) => expect(runs(text, changed)).toBe(false))
 })
