@@ -15,6 +15,9 @@ const usedByAll = [
   'tests/support/runner/',
 ]
 
+/** These name the setup of whole sites, so a test that loads one would seem to depend on every file. */
+const runnerConfigs = ['vitest.config.ts', 'playwright.config.ts']
+
 /** The first of these files that every check depends on. */
 export function findUsedByAll(changed: string[]): string | undefined {
   return changed.find((path) => usedByAll.some((used) => (used.endsWith('/') ? path.startsWith(used) : path === used)))
@@ -22,8 +25,7 @@ export function findUsedByAll(changed: string[]): string | undefined {
 
 /** The changed files, and all sources that use one of them, directly or through others. */
 export function affectedBy(changed: string[], sources: Source[]): Set<string> {
-  // Vitest's configuration names the setup of whole sites, so a test that loads it would depend on every file.
-  const code = sources.filter(({ path }) => /\.(?:tsx?|mjs)$/.test(path) && path !== 'vitest.config.ts')
+  const code = sources.filter(({ path }) => /\.(?:tsx?|mjs)$/.test(path) && !runnerConfigs.includes(path))
   const users = usersByPath(code)
 
   // A source that names a folder is affected by the files in it, but not by what those files import.

@@ -11,7 +11,7 @@ type Clone = { fails?: boolean; hasPackages?: boolean }
 /** Runs the `prepare` script in a clone whose bootstrap only prints its command. `npm` has the variables that npm sets. */
 function prepare(npm: Record<string, string>, { fails = false, hasPackages = true }: Clone = {}) {
   const folder = fakePrograms({})
-  const cli = join(folder, 'lib', 'cli')
+  const cli = join(folder, 'lib/cli')
   mkdirSync(cli, { recursive: true })
   if (hasPackages) mkdirSync(join(folder, 'node_modules', 'next'), { recursive: true })
   copyFileSync('lib/cli/bootstrap-pack.mjs', join(cli, 'bootstrap-pack.mjs'))
@@ -55,7 +55,7 @@ it.each([
   ['with a Node that does not run TypeScript', true, ['--no-experimental-strip-types']],
 ])('Vitest and Playwright say in one line what to run %s', (_, hasClient, flags) => {
   const cwd = fakePrograms({})
-  if (hasClient) mkdirSync(join(cwd, 'lib', 'db', 'generated'), { recursive: true })
+  if (hasClient) mkdirSync(join(cwd, 'lib/db/generated'), { recursive: true })
   const tools = [
     [resolve('node_modules/vitest/vitest.mjs'), 'list', 'none', '--config', resolve('vitest.config.ts')],
     [resolve('node_modules/@playwright/test/cli.js'), 'test', '--list', '--config', resolve('playwright.config.ts')],
