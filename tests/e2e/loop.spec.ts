@@ -27,7 +27,6 @@ let organizer: Page
 let listener: Page
 
 test.beforeEach(async ({ browser }) => {
-  // No other test of this tier has a site of its own, so a seeded folder to copy would only add time.
   site = await OwnSite.start('tour')
 
   const aWindow = async () => (await browser.newContext({ baseURL: site.url })).newPage()
