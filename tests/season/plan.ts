@@ -128,6 +128,7 @@ const meeting = inOrder(
   board.note,
   board.nextTopic,
   board.note,
+  maybe(inOrder(board.voteAgain, maybe(board.undo))),
   fc.oneof(board.anyOpenStep, board.anyOpenStep, accounts.guestSignsIn),
 )
 
@@ -136,6 +137,7 @@ const tooLate = fc.oneof(guests.rsvp, guests.saveSeat, guests.giveUpSeat, organi
 
 const closedMeeting = inOrder(
   board.close,
+  mostly(board.topicTakeaway),
   board.takeaway,
   board.rate,
   maybe(accounts.guestSignsIn),

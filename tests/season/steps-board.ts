@@ -194,6 +194,14 @@ export const nextTopic = userStep('PERSON moves on to the next topic of EVENT', 
   }),
 )
 
+export const voteAgain = userStep(
+  'PERSON ends the running topic of EVENT by voting again',
+  ['moderator'],
+  {},
+  (scene) =>
+    send(scene, ({ current }) => current && { type: 'set-phase', phase: 'voting', finishTopicId: current.topicId }),
+)
+
 export const split = userStep('PERSON splits the room of EVENT', moderators, {}, (scene) =>
   send(scene, () => ({ type: 'set-tables', count: 2 })),
 )
@@ -316,6 +324,20 @@ export const takeaway = userStep(
   },
 )
 
+export const topicTakeaway = userStep(
+  'Someone who came answers for a topic in the closing round of EVENT',
+  anyone,
+  { which },
+  (drawn, { which }) =>
+    write(attendee(drawn, which), 'note', (word, page) => {
+      const topic = endedWithoutTakeaway(page)
+      if (!topic) return null
+
+      word.under = topic.id
+      return { type: 'add-topic-takeaway', topicId: topic.id, text: word.text }
+    }),
+)
+
 export const takeBack = userStep(
   'The author of the last takeaway of EVENT takes it back',
   ['organizer'],
@@ -373,6 +395,7 @@ export const anyClosedStep = weighted(
   [1, listenOnBoard],
   [1, strangerJoins],
   [2, takeaway],
+  [2, topicTakeaway],
   [2, takeBack],
   [2, rate],
   [4, hide],

@@ -93,7 +93,10 @@ function switchTo(phase: Phase): CommandOf {
   return (state) => {
     if (!isModerator(state) || state.view.stage === 'closed') return null
 
-    return { type: 'set-phase', phase, from: phaseAfterPendingCommands(state) }
+    const { current, tables } = state.view
+    const finishes = current && !tables && phase !== 'discussing'
+    const from = phaseAfterPendingCommands(state)
+    return { type: 'set-phase', phase, from, ...(finishes && { finishTopicId: current.topicId }) }
   }
 }
 

@@ -21,6 +21,16 @@ export function setTakeaway(
   return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...fields }]
 }
 
+export function addTopicTakeaway(
+  board: Board,
+  { id: lineId, topicId, text }: { id: Id; topicId: Id; text: string },
+  authorId: Id,
+  at: Instant,
+): BoardEvent[] {
+  const position = nextPosition(board.lines)
+  return [{ type: 'line-added', lineId, topicId, authorId, position, kind: 'takeaway', text, at }]
+}
+
 export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEvent[] {
   const own = findClosingTakeaway(board, authorId)
   return own ? [{ type: 'line-removed', lineId: own.id, at }] : []

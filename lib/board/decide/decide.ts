@@ -29,6 +29,7 @@ import { boardAsRsvpLinkKnowsIt, boardAsSeatKnowsIt } from '#lib/board/rules/sea
 import { checkConflictWithVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import {
+  addTopicTakeaway,
   decideCarryOverTopic,
   dropOrCarryOverTopics,
   dropOwnTopic,
@@ -278,6 +279,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return setTakeaway(board, command, participantId, at)
     case 'remove-takeaway':
       return removeTakeaway(board, participantId, at)
+    case 'add-topic-takeaway':
+      return addTopicTakeaway(board, command, participantId, at)
     case 'change-name':
       return [{ type: 'guest-renamed', participantId, name: command.name, at }]
 
@@ -377,13 +380,13 @@ function boardReopenedEventOf(board: Board, started: boolean, at: Instant): Boar
 const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
 
 /**
- * The events that change the phase; none if the board is already in it. Closing the board finishes every running topic.
+ * The events that change the phase; none if the board is already in it. Leaving the discussion finishes every running topic.
  * When voting ends, topics are sorted by votes and the moderator's order is discarded, unless no open topic has votes.
  */
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
 
-  const finished = phase === 'closed' ? finishTopics(board, runningTopicsOf(board), at) : []
+  const finished = finishTopics(board, runningTopicsOf(board), at)
   const switches = stageAndPermissionsOfPhase(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: tieBreakSeedAt(at) } : {}
 

@@ -79,7 +79,7 @@ export function mayUndo(board: Board, act: Act): boolean {
 
   const start = withoutHandsOfNextTopic(board, act)
   const compared = act.undo.filter((change) => !isVoteChange(change) || act.kind === 'fresh-ballots')
-  if (!compared.every((change) => isUnchangedSince(start, change))) return false
+  if (!compared.every((change) => isDoneMark(change) || isUnchangedSince(start, change))) return false
 
   const back = withActionUndone(board, act.id, true)
   if (votesConflictWithSettings(board, back.settings)) return false
@@ -96,6 +96,8 @@ function withoutHandsOfNextTopic(board: Board, act: Act): Board {
 
 type FieldChange = UndoData[number]
 const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY as readonly string[]).includes(key)
+/** A browser sets this mark by itself as soon as voting opens, so it must not block an undo. */
+const isDoneMark = ({ path: [key, , field] }: FieldChange) => key === 'participants' && field === 'done'
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
   canonicalJson(boardValueAtPath(board, path)) === canonicalJson(to)
 

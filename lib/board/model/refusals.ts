@@ -82,6 +82,7 @@ export const refusalMessages = perLanguage(
       'not-closed': ['conflict', t('You can do that once the board is closed.')],
       'rating-over': ['conflict', t('The board closed more than a week ago, so you can’t rate the event anymore.')],
       'closing-round-over': ['conflict', t('The board closed more than a day ago, so the closing round is over.')],
+      'not-discussed': ['conflict', t('This topic wasn’t discussed, so it can’t have a takeaway.')],
       'did-not-stay': ['conflict', t('You can only carry over or drop topics that weren’t discussed.')],
       'dropped-already': ['conflict', t('There’s nothing left to drop.')],
       'carried-already': ['conflict', t('There’s nothing left to carry over.')],

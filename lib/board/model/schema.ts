@@ -152,6 +152,9 @@ export const boardCommand = z.discriminatedUnion(
     }),
     z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine(tField('The takeaway')) }),
     plainCommand('remove-takeaway'),
+    z
+      .strictObject({ ...topicRef, type: z.literal('add-topic-takeaway'), text: oneLine(tField('The takeaway')) })
+      .describe('Adds a takeaway to a discussed topic, for a day after closing. On an open board, use `add-line`.'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
     topicCommand('vote'),
@@ -168,6 +171,11 @@ export const boardCommand = z.discriminatedUnion(
       from: phase
         .exactOptional()
         .describe('The phase that the sender saw. The command is refused if the board is in another phase by now.'),
+      finishTopicId: id
+        .exactOptional()
+        .describe(
+          'The running topic, which ends if the board goes back to collecting or voting. Without it, and in a split room, a running topic refuses that.',
+        ),
     }),
     plainCommand('reopen'),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema(tField('The time'), 10) }),

@@ -2,6 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './rule-input-types.ts'
+import { checkNotHidden } from './timebox.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
 export const RATING_PERIOD_MS = 7 * 86_400_000
@@ -49,7 +50,22 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   const refused = checkClosingRoundOpen(situation, now)
   if (refused || !me) return refused
   if (me.takeaway) return checkChangeOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
-  return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
+  return checkRoomForLine(situation)
+}
+
+export function checkAddTopicTakeaway(situation: Situation, topicId: Id, now: Instant): RefusalCode | null {
+  const refused = checkClosingRoundOpen(situation, now)
+  if (refused) return refused
+
+  const topic = situation.topic(topicId)
+  if (!topic) return 'no-such-topic'
+  if (topic.status !== 'discussed') return 'not-discussed'
+
+  return checkNotHidden(topic) ?? checkRoomForLine(situation)
+}
+
+function checkRoomForLine({ me, shown }: Situation): RefusalCode | null {
+  return me && me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
 /** Refuses to change or remove a takeaway that a moderator has hidden. Otherwise its author could post it anew. */

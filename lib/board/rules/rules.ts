@@ -4,6 +4,7 @@ import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import {
+  checkAddTopicTakeaway,
   checkChangeOwnTakeaway,
   checkDropOrCarryOverTopic,
   checkRateMeeting,
@@ -67,6 +68,7 @@ const ACCESS = {
   rate: { by: 'participants', closed: true },
   'set-takeaway': { by: 'participants', closed: true },
   'remove-takeaway': { by: 'participants', closed: true },
+  'add-topic-takeaway': { by: 'participants', closed: true },
   'change-name': { by: 'participants', closed: true },
 
   vote: { by: 'participants' },
@@ -197,6 +199,8 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkSetTakeaway(situation, now)
     case 'remove-takeaway':
       return checkChangeOwnTakeaway(situation)
+    case 'add-topic-takeaway':
+      return checkAddTopicTakeaway(situation, command.topicId, now)
     case 'change-name':
       return situation.me?.guest || situation.me?.hasBoardName ? null : 'guests-only'
 
@@ -312,12 +316,17 @@ function checkRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null
 
 function checkSetPhase(
   situation: Situation,
-  { phase, from }: Extract<BoardCommand, { type: 'set-phase' }>,
+  { phase, from, finishTopicId }: Extract<BoardCommand, { type: 'set-phase' }>,
 ): RefusalCode | null {
   // Refuses if the phase has changed since the sender saw it (`from`), unless it is already the requested one.
   if (phase !== situation.phase && from !== undefined && from !== situation.phase) return 'moved-on'
+
   const goesBack = phase === 'collecting' || phase === 'voting'
-  return goesBack && situation.tables.some(({ current }) => current) ? 'topic-in-progress' : null
+  const running = situation.tables.find(({ current }) => current)?.current
+  if (!goesBack || !running) return null
+  if (!finishTopicId || situation.tables.length > 1) return 'topic-in-progress'
+
+  return finishTopicId === running.topicId ? null : 'moved-on'
 }
 
 function checkUndo(situation: Situation, actId: Id): RefusalCode | null {

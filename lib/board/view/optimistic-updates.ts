@@ -177,6 +177,8 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       return withTableChosen(view, me, command.table)
     case 'thumb':
       return withThumb(view, me, command.value)
+    case 'add-topic-takeaway':
+      return applyOptimistically(state, { ...command, type: 'add-line', kind: 'takeaway' })
     case 'add-line': {
       const { id, topicId, kind, text } = command
       if (view.lines.some((line) => line.id === id)) return state

@@ -173,7 +173,9 @@ export class CommandBatch {
   #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
-    return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
+
+    const addsTakeaway = type === 'set-takeaway' || type === 'add-topic-takeaway'
+    return addsTakeaway && stage === 'closed' && settings.notesHidden
   }
 
   /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */

@@ -130,7 +130,7 @@ it('keeps an early discussion’s notes and takeaways for those in it, until the
 })
 
 it('gives an early discussion no right to the meeting, and no place in its count', async () => {
-  const { id, startIn, setPhase, reads } = await aPrivateMeeting()
+  const { id, topicId, startIn, setPhase, reads } = await aPrivateMeeting()
   await setPhase('discussing')
   const [absent, returning] = [await aGuest(id), await aGuest(id)]
   await startIn(-60_000)
@@ -140,6 +140,7 @@ it('gives an early discussion no right to the meeting, and no place in its count
 
   expect(await Promise.all([absent, returning, newcomer].map(reads))).toEqual([false, true, true])
   expect(codeOf(await run(absent, id, { type: 'set-takeaway', text: 'Not there' }))).toBe('did-not-take-part')
+  expect(codeOf(await run(absent, id, { type: 'add-topic-takeaway', topicId, text: 'No' }))).toBe('did-not-take-part')
   expect(await countAttendance(db(), id)).toBe(2)
 })
 

@@ -14,12 +14,17 @@ import { actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** A board that Zora has joined, just after Olga closed it. */
-async function aClosingRound(titles = ['Clocks']) {
+async function aClosingRound(titles = ['Clocks'], { isDiscussed = false } = {}) {
   const meeting = await aMeeting()
   const { eventId, olga, organizer } = meeting
   const zora = await aMember('Zora')
   for (const person of [olga, zora]) await joins(person, eventId)
-  for (const title of titles) await aTopic(olga.claim, eventId, title)
+  let topicId = ''
+  for (const title of titles) topicId = await aTopic(olga.claim, eventId, title)
+  if (isDiscussed) {
+    accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'discussing' }))
+    accepted(await run(olga.claim, eventId, { type: 'start-topic', topicId }))
+  }
   accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
   await runDueJobs()
   const send = async (who: typeof zora, command: Parameters<typeof run>[2]) => {
@@ -30,7 +35,7 @@ async function aClosingRound(titles = ['Clocks']) {
   const hide = async () => send(olga, { type: 'hide', what: 'line', targetId: (await db().line.findFirstOrThrow()).id })
   const organizerActor = async () => accepted(await getNotesForEditor(organizer, eventId))
   const draft = async () => (await organizerActor()).notes?.markdown
-  return { ...meeting, zora, send, say, hide, organizerActor, draft }
+  return { ...meeting, topicId, zora, send, say, hide, organizerActor, draft }
 }
 
 it('keeps an unsaved draft up to date with the closing round', async () => {
@@ -45,6 +50,20 @@ it('keeps an unsaved draft up to date with the closing round', async () => {
   await say('Rudeness')
   await hide()
   expect(await draft()).toBe(first)
+})
+
+it('puts a late answer under its topic in an unsaved draft, and offers it for saved notes', async () => {
+  const meeting = await aClosingRound(['Clocks'], { isDiscussed: true })
+  const { eventId, topicId, organizer, zora, send, organizerActor, draft } = meeting
+  await send(zora, { type: 'add-topic-takeaway', topicId, text: 'They drift' })
+  const markdown = (await draft()) ?? ''
+  expect(markdown).toMatch(/^## Clocks.*### Takeaways\n\n- They drift/s)
+
+  const revision = (await organizerActor()).notes?.revision ?? 0
+  accepted(await saveNotesDraft(organizer, eventId, { markdown: `${markdown}\nThanks, all`, revision }))
+  await send(zora, { type: 'add-topic-takeaway', topicId, text: 'Use two' })
+  expect(await draft()).not.toContain('Use two')
+  expect((await organizerActor()).missing.map(textOfMissingItem)).toEqual(['Use two'])
 })
 
 it('empties the draft of a board without topics when its only takeaway is taken back', async () => {

@@ -26,6 +26,13 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
       cameAndClosed(viewer, day) && !isHidden(event, page.me?.takeaway?.text) && { type: 'set-takeaway', text: 'Tea' }
     )
   },
+  'answer for a topic': (viewer) => {
+    const topic = viewer.page.topics.find(({ status, hidden }) => status === 'discussed' && !hidden)
+    return (
+      cameAndClosed(viewer, day) &&
+      topic !== undefined && { type: 'add-topic-takeaway', topicId: topic.id, text: 'Tea' }
+    )
+  },
   rate: (viewer) => cameAndClosed(viewer, 7 * day) && { type: 'rate', value: 3 },
   vote: ({ page: { me, voting, topics } }) => {
     const topic = topics.find(({ id, status, hidden }) => status === 'open' && !hidden && !me?.votes.includes(id))

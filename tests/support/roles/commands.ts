@@ -134,6 +134,11 @@ export const commandRows: Readonly<Record<string, Row>> = {
   rate: { cells: participants, on: 'closed', send: () => ({ value: 4 }) },
   'set-takeaway': { cells: participants, on: 'closed', send: () => ({ text: 'Brew it longer.' }) },
   'remove-takeaway': { cells: `not-joined ${'no-such-line '.repeat(6)}`, on: 'closed' },
+  'add-topic-takeaway': {
+    cells: `not-joined ${'not-discussed '.repeat(6)}`,
+    on: 'closed',
+    send: ({ theirs }) => ({ topicId: theirs, text: 'Brew it longer.' }),
+  },
   'drop-topic': { cells: moderators, on: 'closed', send: ({ theirs }) => ({ topicId: theirs }) },
   'carry-topic': { cells: refusing('carried-already'), on: 'closed', send: ({ theirs }) => ({ topicId: theirs }) },
   hide: { cells: moderators, send: ({ theirs }) => ({ targetId: theirs, what: 'topic' }) },

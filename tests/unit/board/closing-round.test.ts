@@ -19,6 +19,65 @@ const texts = (board: Board) => viewBoard(board, 'participant').closing?.map(({ 
 const brew = { type: 'set-takeaway', text: 'Brew' } as const
 const takeBack = { type: 'remove-takeaway' } as const
 
+describe('a topic’s takeaway on a closed board', () => {
+  const green = { type: 'add-topic-takeaway', id: 'green', topicId: 'tea', text: 'Green' } as const
+
+  it('is a note on that topic, beside others’ answers and the writer’s own takeaway', () => {
+    const board = act(act(say(closed(), 'ana', 'Brew'), ana, green), bo, { ...green, id: 'black', text: 'Black' })
+
+    expect(viewBoard(board, 'participant').lines).toEqual([
+      { id: 'green', topicId: 'tea', kind: 'takeaway', text: 'Green', authorId: 'ana' },
+      { id: 'black', topicId: 'tea', kind: 'takeaway', text: 'Black', authorId: 'bo' },
+    ])
+    expect(texts(board)).toEqual(['Brew'])
+  })
+
+  it('is taken for a day after closing, unlike any other note', () => {
+    const last = noon + CLOSING_ROUND_MS
+
+    expect(answer(discussingTea(), ana, green)).toBe('not-closed')
+    expect(answer(closed(), ana, green, last)).toHaveLength(1)
+    expect(answer(closed(), ana, green, last + 1)).toBe('closing-round-over')
+    expect(answer(closed(), ana, { type: 'add-line', topicId: 'tea', kind: 'takeaway', text: 'Green' })).toBe(
+      'board-closed',
+    )
+  })
+
+  it('needs a topic that was discussed and is not hidden', () => {
+    const hidden = act(closed(), mo, { type: 'hide', what: 'topic', targetId: 'tea' })
+
+    expect(answer(closed(), ana, { ...green, topicId: 'naps' })).toBe('not-discussed')
+    expect(answer(closed(), ana, { ...green, topicId: 'gone' })).toBe('no-such-topic')
+    expect(answer(hidden, ana, green)).toBe('hidden-by-moderator')
+  })
+
+  it('has the limits of a note', () => {
+    const error = (text: string) =>
+      boardCommand.safeParse({ ...green, id: newId(), topicId: newId(), text }).error?.issues[0]?.message
+    expect(error(' ')).toBe('The takeaway is missing.')
+    expect(error('x'.repeat(501))).toMatch(/500/)
+
+    let full = closed()
+    for (let made = 0; made < 100; made++) full = act(full, ana, { ...green, id: `answer ${made}` })
+    expect(answer(full, ana, green)).toBe('too-many-lines')
+  })
+
+  it('can be hidden but not corrected, and does not keep the board from being reopened', () => {
+    const board = act(closed(), ana, green)
+
+    expect(answer(board, ana, { type: 'edit-line', lineId: 'green', kind: 'takeaway', text: 'Red' })).toBe(
+      'board-closed',
+    )
+    expect(
+      takeawaysOf(viewBoard(act(board, mo, { type: 'hide', what: 'line', targetId: 'green' }), 'moderator')).topics,
+    ).toEqual([])
+    expect(viewBoard(undo(board), 'participant')).toMatchObject({
+      current: { topicId: 'tea' },
+      lines: [{ text: 'Green' }],
+    })
+  })
+})
+
 describe('the closing round', () => {
   it('takes one takeaway from each person, which they can change and take back', () => {
     const board = say(say(say(closed(), 'ana', 'Brew'), 'bo', 'Nap'), 'ana', 'Steep')

@@ -67,6 +67,7 @@ const TO_A_DROP: Try[] = [...TO_THE_END, { type: 'drop-topic', who: 0, pick: 1, 
 const TO_A_CLOSING_ROUND: Try[] = [
   ...TO_THE_END,
   ...[0, 1, 3].map((who): Try => ({ type: 'set-takeaway', who, pick: 0, passes: 1_000 })),
+  { type: 'add-topic-takeaway', who: 1, pick: 1, passes: 1_000 },
 ]
 const TO_A_PAUSE: Try[] = [...TO_A_TOPIC, { type: 'pause-timebox', who: 0, pick: 0, passes: 20_000 }]
 

@@ -192,17 +192,18 @@ describe('after any history', () => {
   })
 
   it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins, and by undo or reopening', () => {
-    const bare = (board: Board) => ({
+    const bare = (board: Board, answerId: string | null = null) => ({
       ...board,
       ...{ version: 0, lastAt: 0, acts: 0, deputy: null },
       settings: { ...board.settings, notesHidden: null, chathamHouse: null },
       ...{ topics: shown(board.topics), participants: shown(board.participants) },
-      lines: shown(new Map([...board.lines].filter(([, { topicId }]) => topicId !== null))),
+      lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
     always(({ before, after, command }) => {
       if (before.stage !== 'closed' || ['forget', 'undo', 'reopen'].includes(command.type)) return
       const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest'].includes(command.type)
-      if (!aboutPeople) expect(bare(after)).toEqual(bare(before))
+      const answerId = command.type === 'add-topic-takeaway' ? command.id : null
+      if (!aboutPeople) expect(bare(after, answerId)).toEqual(bare(before))
       expect([after.ballots, after.merged]).toEqual([before.ballots, before.merged])
     })
   })
@@ -321,6 +322,7 @@ const AT_ONCE: BoardCommand['type'][] = [
   ...(['vote', 'unvote', 'set-done', 'thumb', 'rate', 'raise-hand', 'lower-hand', 'sit'] as const),
   ...(['propose', 'edit-topic', 'withdraw-topic', 'move-topic', 'offer-intro', 'withdraw-intro'] as const),
   ...(['add-line', 'edit-line', 'remove-line', 'hide', 'restore', 'set-takeaway', 'remove-takeaway'] as const),
+  'add-topic-takeaway',
 ]
 
 function decidedCode({ before, command, by, now }: Step): string | null {

@@ -104,7 +104,8 @@ function chosenFor(
       return { type, id, topicId, title: word, details: word }
     case 'set-phase': {
       const phase = pick > 55 ? 'closed' : (['collecting', 'voting', 'discussing', 'discussing'] as const)[pick % 4]
-      return { type, id, phase: phase ?? 'voting', ...(pick % 12 === 11 && { from: 'voting' as const }) }
+      const finish = pick % 16 === 1 && { finishTopicId: board.current?.topicId ?? topicId }
+      return { type, id, phase: phase ?? 'voting', ...(pick % 12 === 11 && { from: 'voting' as const }), ...finish }
     }
     case 'set-tables':
       return { type, id, count: (pick % 3) + 1 }
@@ -218,6 +219,10 @@ function chosenFor(
     }
     case 'set-takeaway':
       return { type, id, text: word }
+    case 'add-topic-takeaway': {
+      const discussed = [...board.topics.values()].find(({ status }) => status === 'discussed')
+      return { type, id, topicId: (pick % 4 > 0 && discussed?.id) || topicId, text: word }
+    }
     case 'rate':
       return { type, id, value: (pick % 5) + 1 }
     case 'drop-topic':

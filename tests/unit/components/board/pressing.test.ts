@@ -165,13 +165,17 @@ it('names what was shown when it was pressed: the timebox, the topic, or the pha
   expect(phases.sent().at(-1)).toEqual({ type: 'set-phase', phase: 'collecting', from: 'discussing' })
 })
 
-it('starts voting at once and keeps the votes, but not during a topic', () => {
+it('starts voting at once and keeps the votes, and finishes a running topic unless the room is split', () => {
   const more = act(withTopics(), by('ana'), { type: 'propose', id: 'cups', title: 'Cups', details: '' })
   const voted = act(more, by('ana'), { type: 'vote', topicId: 'naps' })
   const once = act(discussingTea(voted), by('mo'), { type: 'finish-topic' })
-  const running = inHands('mo', act(once, by('mo'), { type: 'start-topic', topicId: 'cups' }), PhaseItems, {})
+  const onCups = act(once, by('mo'), { type: 'start-topic', topicId: 'cups' })
+  const running = inHands('mo', onCups, PhaseItems, {})
   running.click('Voting', 1)
-  expect(running.refused()).toEqual(['topic-in-progress'])
+  expect(running.sent()).toEqual([{ type: 'set-phase', phase: 'voting', from: 'discussing', finishTopicId: 'cups' }])
+  const split = inHands('mo', act(onCups, by('mo'), { type: 'set-tables', count: 2 }), PhaseItems, {})
+  split.click('Voting', 1)
+  expect(split.refused()).toEqual(['topic-in-progress'])
   const between = inHands('mo', once, PhaseItems, {})
   between.click('Voting', 1)
   expect(between.refused()).toEqual([])
