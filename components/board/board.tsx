@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { BarMiddle, BottomBar } from '#components/board/bar/bar.tsx'
 import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
 import { PopOutProvider } from '#components/board/call/pop-out-provider.tsx'
@@ -8,6 +8,7 @@ import { BoardHeader } from '#components/board/header/header.tsx'
 import type { BoardServer } from '#components/board/live/board-api-client.ts'
 import { BoardProvider, useBoard } from '#components/board/live/board-provider.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
+import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { type BoardEvent, BoardEventProvider } from '#components/board/parts/event-context.tsx'
@@ -20,6 +21,7 @@ import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anc
 import { useScrollToTop } from '#components/board/parts/use-scroll-to-top.ts'
 import { useResumedSignIn } from '#components/board/seat/use-resumed-sign-in.ts'
 import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
+import { AnswersProvider } from '#components/board/takeaway/answers-context.tsx'
 import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
@@ -35,6 +37,16 @@ const useClosedSummaryModule = createLazyModuleHook(
   () => import('#components/board/closing/closed-summary.tsx'),
   ({ view }) => view.phase === 'closed',
 )
+
+/** Loads the closed board ahead, so that someone who is typing an answer when it closes loses no keys. */
+function usePreloadClosedSummary(): void {
+  const isAsking = useBoard(hasDiscussedTopic)
+
+  useEffect(() => {
+    // A failure is reported once the module is needed.
+    if (isAsking) useClosedSummaryModule.load().catch(() => undefined)
+  }, [isAsking])
+}
 
 /** Loads the discussion and the alerts as soon as the meeting is underway, in case the connection drops later. */
 const useMeetingModule = createLazyModuleHook(
@@ -81,7 +93,9 @@ export function Board({
             <AllTopicsContext value={whole}>
               <PopOutProvider>
                 <BoardDialogs>
-                  <BoardShell idea={idea} notice={notice} afterward={afterward} actions={actions} />
+                  <AnswersProvider>
+                    <BoardShell idea={idea} notice={notice} afterward={afterward} actions={actions} />
+                  </AnswersProvider>
                 </BoardDialogs>
               </PopOutProvider>
             </AllTopicsContext>
@@ -121,7 +135,10 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
       <BoardHeader />
       <ScriptsNotStartedNotice />
       <main id={contentId} tabIndex={-1} className="board-main">
-        <BoardNotices>{meeting && layout !== 'discussion' ? <meeting.UnsentNote /> : null}</BoardNotices>
+        <BoardNotices>
+          {meeting && layout === 'choosing' ? <meeting.BegunAnswer /> : null}
+          {meeting && layout !== 'discussion' ? <meeting.UnsentNote /> : null}
+        </BoardNotices>
         {/* The bar comes before the topics in the HTML, as there may be hundreds of them. */}
         <BottomBar idea={idea}>{bar}</BottomBar>
         {notice}
@@ -138,6 +155,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
 function BoardEffects({ idea }: { idea: string }): ReactNode {
   useScrollToTop(useBoard(layoutOf))
   useScrollToAddedTopic()
+  usePreloadClosedSummary()
   useResumedSignIn()
   useShortcuts()
   useLinkTarget(idea)

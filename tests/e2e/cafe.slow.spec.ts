@@ -5,7 +5,7 @@ import { pressInMail } from '#tests/e2e/evening/mailbox'
 import { button, expectToRead, type Guest, press, propose, untilSaved } from '#tests/e2e/evening/people'
 import { test, tonight } from '#tests/e2e/evening/setup'
 import { Tally } from '#tests/e2e/evening/tally'
-import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
+import { answerField, bottomBar, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { guestWords } from '#tests/support/browser/guest'
 import type { Clock } from '#tests/support/sites/clock'
@@ -17,6 +17,8 @@ const mesh = 'Do we need a service mesh at 20 services?'
 const backpressure = 'Backpressure when Kafka consumers fall behind'
 const failover = 'How do you test <failover> without scaring everyone?'
 const takeaway = 'Announce the drill a week ahead.'
+const question = 'What should we remember?'
+const lateTakeaway = 'Trust no clock that you did not set.'
 const lastReminder = /Starting soon.*#2/
 
 const tally = new Tally<Guest>()
@@ -73,6 +75,7 @@ test('an evening in a café has every number right, and each step in sight on a 
   await test.step('the discussion starts, and Chen’s vote is too late', startDiscussion)
   await test.step('a phone that wrote a note shows each topic', takeNotes)
   await test.step('the thumb vote counts the same room', voteWithThumbs)
+  await test.step('the topic that ended asks what to remember, until Ana answers', answerWithTakeaway)
   await test.step('when no topic fits, Olga starts the closing round', startClosingRound)
   await test.step('everyone has a takeaway and a rating, and Eli asks for the notes', closeTheHour)
   await test.step('Olga publishes the notes, and every page says that nine came', publishNotes)
@@ -267,7 +270,7 @@ async function startDiscussion() {
 }
 
 async function takeNotes() {
-  await expect(bottomBar(ana.phone).locator('.button-primary')).toHaveText('Add a note')
+  await expect(bottomBar(ana.phone).locator('.button-primary')).toHaveCount(0)
   await keepScreen(ana.phone, '18 guest listens')
   await tap(ana.phone, 'Add a note')
   await ana.phone.keyboard.type('Pause the partitions, not the consumer.')
@@ -306,28 +309,29 @@ async function voteWithThumbs() {
   await keepScreen(olga.phone, '21 moderator sees the thumbs')
   await keepScreen(fay.phone, '22 walk-in shows a thumb')
   await expect(button(olga.phone, 'Closing round')).toBeHidden()
-  await test.step('those who voted are asked what to remember, until Ana answers', answerWithTakeaway)
+  for (const { phone } of tally.here) await expect(phone.getByText(question)).toBeHidden()
   await moderatorTaps('Add 3 min')
   await unlock(ben)
 }
 
 async function answerWithTakeaway() {
-  const question = (phone: Page) => phone.getByRole('button', { name: /^What should we remember\?/ })
-  for (const { phone } of tally.thumbs.keys()) await expect(question(phone)).toContainText(failover)
-  await expect(question(olga.phone)).toBeHidden()
+  await clock.stopAt(tonight('18:46'))
+  await untilSaved(olga.phone, () => moderatorTaps('Next topic'))
+  for (const { phone } of tally.here) {
+    await expect(phone.locator('.takeaway-note')).toContainText(failover)
+    await expectToSee(phone, question)
+  }
 
-  await tap(ana.phone, 'Add takeaway')
+  await keepScreen(ana.phone, '22a guest is asked')
+  await tap(ana.phone, 'Answer')
   await ana.phone.keyboard.type(takeaway)
-  await expectInSight(question(ana.phone))
-  await keepScreen(ana.phone, '22a guest answers')
-  await untilSaved(ana.phone, () => tap(ana.phone, 'Add takeaway'))
+  await keepScreen(ana.phone, '22b guest answers')
+  await untilSaved(ana.phone, () => tap(ana.phone, 'Add'))
 
-  for (const { phone } of tally.here) await expect(question(phone)).toBeHidden()
+  for (const { phone } of tally.here) await expectToSee(phone, takeaway)
 }
 
 async function startClosingRound() {
-  await clock.stopAt(tonight('18:46'))
-  await untilSaved(olga.phone, () => moderatorTaps('Next topic'))
   await clock.stopAt(tonight('18:57'))
 
   await expectInSight(button(olga.phone, 'Closing round'))
@@ -341,6 +345,8 @@ async function startClosingRound() {
 
 async function closeTheHour() {
   await unlock(hana)
+
+  await test.step('Chen answers for the last topic, and leaves the first to no one', answerForLastTopic)
 
   // Fay finds the field for her address before she has a takeaway.
   await fay.phone.getByLabel('Your email address').fill(fay.email)
@@ -371,12 +377,25 @@ async function closeTheHour() {
   await keepScreen(eli.phone, '29 walk-in has asked for the notes')
 }
 
+async function answerForLastTopic() {
+  await expect(answerField(chen.phone)).toHaveAccessibleName(`${question} ${skew}`)
+  await keepScreen(chen.phone, '24a guest sees the topics without a takeaway')
+  await tap(chen.phone, /^One sentence on “.Backpressure/)
+  await expect(answerField(chen.phone)).toHaveAccessibleName(`${question} ${backpressure}`)
+  await tap(chen.phone, /^One sentence on “.Clock skew/)
+  await typeInto(answerField(chen.phone), lateTakeaway)
+  await untilSaved(chen.phone, () => tap(chen.phone, 'Add'))
+
+  await expect(answerField(hana.phone)).toHaveAccessibleName(`${question} ${backpressure}`)
+}
+
 async function publishNotes() {
   const { phone } = olga
   await tally.expectOnPage(olga, phone, 'onBoard')
   await olga.mail(/^Draft of the notes.*#2/)
   await expectDraft(phone, await eventIdOf(phone)).toContain(`said number ${tally.ratings.size - 1}`)
   await expectDraft(phone, await eventIdOf(phone)).toContain(`### Takeaways\n\n- ${takeaway}`)
+  await expectDraft(phone, await eventIdOf(phone)).toContain(`### Takeaways\n\n- ${lateTakeaway}`)
   await moderatorTaps('Edit notes')
   await keepScreen(phone, '30 moderator edits the notes')
   // The button is below the draft, which she reads first.

@@ -1,6 +1,7 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { bottomBar, chooseInMenu } from '#tests/e2e/support/board-page'
+import { expectInSight } from '#tests/e2e/evening/in-sight'
+import { answerField, bottomBar, chooseInMenu, choosePhase } from '#tests/e2e/support/board-page'
 import { test as base } from '#tests/e2e/support/browser'
 import { roomTopics } from '#tests/support/board/full-room'
 import { joinBoardAs } from '#tests/support/browser/guest'
@@ -65,7 +66,7 @@ const laptop = { width: 1440, height: 900 }
 const phone = { width: 390, height: 844 }
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const question = (page: Page) => page.getByRole('button', { name: /^What should we remember\?/ })
+const takeawayNote = (page: Page) => page.locator('.takeaway-note')
 const topicField = (page: Page) => page.getByLabel('What should we talk about?')
 
 /** The names of the controls that a pointer can reach without scrolling. */
@@ -88,6 +89,16 @@ function recordCommands(page: Page): string[] {
   return types
 }
 
+/** Returns a function that gives all that screen readers were told since. */
+async function recordAnnouncements(page: Page): Promise<() => Promise<string>> {
+  const texts = await page.locator('.board > [aria-live]').evaluateHandle((region) => {
+    const all: string[] = []
+    new MutationObserver(() => all.push(region.textContent)).observe(region, { childList: true })
+    return all
+  })
+  return () => texts.evaluate((all) => all.join(' '))
+}
+
 for (const { role, viewport, most, main } of [
   { role: 'moderator', viewport: laptop, most: 28, main: 'Next topic' },
   { role: 'moderator', viewport: phone, most: 14, main: 'Next topic' },
@@ -95,15 +106,26 @@ for (const { role, viewport, most, main } of [
   { role: 'guest', viewport: phone, most: 11, main: 'Raise hand' },
 ] as const)
   test(`a ${role} sees at most ${most} controls at ${viewport.width} px`, async ({ page, board }) => {
-    await board.discuss()
-    for (const text of ['Green', 'Three minutes', 'No milk'])
-      await board.moderate({ type: 'add-line', topicId: board.topicId, kind: 'note', text })
+    async function addNotes(topicId: string): Promise<void> {
+      for (const text of ['Green', 'Three minutes', 'No milk'])
+        await board.moderate({ type: 'add-line', topicId, kind: 'note', text })
+    }
+
+    const timeboxId = await board.discuss()
+    await addNotes(board.topicId)
     await page.setViewportSize(viewport)
     await board.open(role)
     await expect.poll(() => controlsInSight(page)).toContain(main)
 
     const controls = await controlsInSight(page)
     expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(most)
+
+    await board.moderate({ type: 'next-topic', timeboxId, topicId: board.nextId })
+    await addNotes(board.nextId)
+    await expect(page.locator('.stage-notes .line')).toHaveText([/No milk/, /Three/, /Green/])
+    await expect(takeawayNote(page)).toBeInViewport({ ratio: 1 })
+    const later = await controlsInSight(page)
+    expect(later.length, later.join(' | ')).toBeLessThanOrEqual(most)
   })
 
 for (const viewport of [{ width: 1366, height: 650 }, { width: 640, height: 800 }, phone])
@@ -205,7 +227,7 @@ test('keys run nothing after the topic field has disappeared, until Escape', asy
   await expect.poll(() => commands).toEqual(['raise-hand'])
 })
 
-test('one Undo takes back Next topic', async ({ page, board }) => {
+test('one Undo takes back Next topic, or Voting with the end of the topic', async ({ page, board }) => {
   await board.discuss()
   await board.open('moderator')
   await button(page, 'Next topic').click()
@@ -215,6 +237,11 @@ test('one Undo takes back Next topic', async ({ page, board }) => {
   await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Tea/)
   await expect(page.getByRole('region', { name: 'To discuss' }).locator('h3').first()).toHaveText('Naps')
   await expect.poll(board.saved).toMatchObject({ current: { topicId: board.topicId } })
+
+  await choosePhase(page, 'Voting')
+  await expect.poll(board.saved).toMatchObject({ phase: 'voting', current: null })
+  await page.getByRole('button', { name: /^Undo: You started voting/ }).click()
+  await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Tea/)
 })
 
 /** Pastes and sends a text that is over the field's limit. */
@@ -246,6 +273,7 @@ test('a pasted text that is too long stays whole, and a message names the limit'
   await page.keyboard.press('Escape')
 
   await board.setPhase('closed')
+  await expectKeptWhole(answerField(page), 500)
   await expectKeptWhole(page.getByLabel('What’s your takeaway?'), 500)
 })
 
@@ -293,7 +321,6 @@ test('a moderator goes on with a note after pressing a button, and sees where it
   await button(page, 'Next topic').click()
   await expect(page.locator('#stage')).toHaveText('Naps')
 
-  await question(page).click()
   await page.keyboard.type('at green wins\n')
   await expect(page.getByText(/^Your note is saved under “.Tea.”/)).toBeVisible()
   expect(await board.saved()).toMatchObject({
@@ -302,54 +329,119 @@ test('a moderator goes on with a note after pressing a button, and sees where it
   })
 })
 
-test('only a press on the question makes a takeaway, which keeps its topic while the room moves on', async ({
+test('the ended topic asks once without taking the focus, and only its own field answers', async ({ page, board }) => {
+  const { topicId, nextId, moderate } = board
+  const timeboxId = await board.discuss()
+  await board.open('guest')
+  const spoken = await recordAnnouncements(page)
+  await button(page, 'Menu').focus()
+
+  const napsTimeboxId = await moderate({ type: 'next-topic', timeboxId, topicId: nextId })
+  await expect(answerField(page)).toHaveAccessibleName('What should we remember? Tea')
+  await expect(answerField(page)).not.toBeFocused()
+  await expect.poll(spoken).toMatch(/What should we remember\? One sentence on “.Tea.”/)
+
+  await moderate({ type: 'undo', actId: napsTimeboxId })
+  await expect(takeawayNote(page)).toBeHidden()
+  await moderate({ type: 'next-topic', timeboxId, topicId: nextId })
+  await page.getByLabel('Add a note to Naps').fill('Twenty minutes')
+  await page.keyboard.press('Enter')
+  await answerField(page).fill('Green wins')
+  await page.keyboard.press('Enter')
+
+  await expect(takeawayNote(page)).toHaveText(/^Tea\s*Green wins$/)
+  await expect
+    .poll(async () => (await board.saved()).lines)
+    .toMatchObject([
+      { topicId: nextId, kind: 'note', text: 'Twenty minutes' },
+      { topicId, kind: 'takeaway', text: 'Green wins' },
+    ])
+  await expect.poll(spoken).toContain('Note saved.')
+  expect((await spoken()).match(/should we remember/g)).toHaveLength(1)
+})
+
+for (const viewport of [laptop, { width: 390, height: 664 }])
+  test(`at ${viewport.width} px, a begun answer keeps its topic and the focus whatever the room does`, async ({
+    page,
+    board,
+  }) => {
+    const { topicId, nextId, moderate } = board
+    await moderate({ type: 'finish-topic', timeboxId: await board.discuss() })
+    await page.setViewportSize(viewport)
+    await board.open('guest')
+    const commands = recordCommands(page)
+    const stage = page.locator('#stage')
+    await answerField(page).click()
+
+    async function expectToGoOn(words: string): Promise<void> {
+      await expect(answerField(page)).toHaveAccessibleName('What should we remember? Tea')
+      await expect(answerField(page)).toBeFocused()
+      await expectInSight(answerField(page))
+      await page.keyboard.type(words)
+    }
+
+    await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Black wins' })
+    const timeboxId = await moderate({ type: 'start-topic', topicId: nextId })
+    await expect(page.getByText('Discussing now')).toBeAttached()
+    await expectToGoOn('Green ')
+
+    await moderate({ type: 'end-timebox', timeboxId })
+    for (const thumb of ['Thumb up: more time', 'Thumb down: move on']) await expectInSight(button(page, thumb))
+    await expectToGoOn('wins, ')
+
+    const actId = await moderate({ type: 'finish-topic', timeboxId })
+    await expect(stage).not.toHaveText('Naps')
+    await expectToGoOn('and ')
+
+    await moderate({ type: 'undo', actId })
+    await moderate({ type: 'set-phase', phase: 'voting', finishTopicId: nextId })
+    await expect(button(page, 'I’m done')).toBeVisible()
+    await expectToGoOn('needs ')
+
+    await board.setPhase('closed')
+    await expect(page.getByLabel('What’s your takeaway?')).toBeVisible()
+    await expectToGoOn('no milk')
+
+    await page.reload()
+    await expect(answerField(page)).toHaveValue('Green wins, and needs no milk')
+    await button(page, 'Add').click()
+    await expect(answerField(page)).toHaveAccessibleName('What should we remember? Naps')
+    await expect
+      .poll(async () => (await board.saved()).lines)
+      .toMatchObject([
+        { topicId, kind: 'takeaway', text: 'Black wins' },
+        { topicId, kind: 'takeaway', text: 'Green wins, and needs no milk' },
+      ])
+    expect(commands).toEqual(['add-topic-takeaway'])
+  })
+
+test('an answer that is left empty gives way, and one that is on its way outlasts the closing', async ({
   page,
   board,
 }) => {
   const { topicId, nextId, moderate } = board
   const timeboxId = await moderate({ type: 'next-topic', timeboxId: await board.discuss(), topicId: nextId })
-  await moderate({ type: 'pause-timebox', timeboxId })
   await board.open('guest')
 
-  await question(page).click()
-  await button(page, 'Cancel').click()
-  await page.keyboard.type('Twenty minutes\n')
-  await expect.poll(async () => (await board.saved()).lines).toHaveLength(1)
-
-  await question(page).click()
-  await page.keyboard.type('X')
-  await page.keyboard.press('Backspace')
-  await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Black wins' })
-  await expect(question(page)).toBeHidden()
+  await answerField(page).click()
   await moderate({ type: 'finish-topic', timeboxId })
-  await expect(question(page)).toContainText('Naps')
-  await page.keyboard.type('Green wins\nAfter lunch\n')
+  await expect(page.locator('#stage')).not.toHaveText('Naps')
+  await expect(answerField(page)).toHaveAccessibleName(/Tea$/)
+  await answerField(page).blur()
+  await expect(answerField(page)).toHaveAccessibleName(/Naps$/)
 
-  await expect
-    .poll(async () => (await board.saved()).lines)
-    .toMatchObject([
-      { topicId: nextId, kind: 'note', text: 'Twenty minutes' },
-      { topicId, kind: 'takeaway', text: 'Black wins' },
-      { topicId, kind: 'takeaway', text: 'Green wins' },
-      { topicId: nextId, kind: 'note', text: 'After lunch' },
-    ])
-})
+  const boardHasClosed = Promise.withResolvers<void>()
+  await page.route('**/commands', (route) => boardHasClosed.promise.then(() => route.continue()))
+  await answerField(page).fill('After lunch')
+  await page.keyboard.press('Enter')
+  await board.setPhase('closed')
+  await expect(page.getByLabel('What’s your takeaway?')).toBeVisible()
+  boardHasClosed.resolve()
 
-test('an answer that was never begun doesn’t take a later note', async ({ page, board }) => {
-  const { topicId, nextId, moderate } = board
-  const timeboxId = await moderate({ type: 'next-topic', timeboxId: await board.discuss(), topicId: nextId })
-  await moderate({ type: 'pause-timebox', timeboxId })
-  await page.clock.install()
-  await board.open('guest')
-
-  await question(page).click()
-  await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Black wins' })
-  await expect(question(page)).toBeHidden()
-  await page.clock.fastForward('01:00')
-  await expect(button(page, 'Cancel')).toBeHidden()
-  await page.keyboard.type('After lunch\n')
-
-  await expect.poll(async () => (await board.saved()).lines.at(-1)).toMatchObject({ topicId: nextId, kind: 'note' })
+  await expect.poll(board.saved).toMatchObject({ lines: [{ topicId: nextId, kind: 'takeaway', text: 'After lunch' }] })
+  await answerField(page).fill('Green wins')
+  await page.keyboard.press('Enter')
+  await expect.poll(async () => (await board.saved()).lines.at(-1)).toMatchObject({ topicId, text: 'Green wins' })
 })
 
 test('a note that the closing interrupted can become the takeaway', async ({ page, board }) => {

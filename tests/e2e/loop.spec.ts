@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { button, expectToRead, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
+import { answerField, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { awaitConfirmMail, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
@@ -18,6 +18,7 @@ const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')
 const email = 'vera@example.org'
 const [clocks, queues] = ['Who owns the clock?', 'Queues between friends']
 const note = 'Bound every queue'
+const answer = 'A full queue should say no'
 
 let site: OwnSite
 /** Takes the tour. */
@@ -106,7 +107,12 @@ async function moderate() {
   await chooseInTimer(organizer, fromTour('Start thumb vote'))
   await untilSaved(visitor, () => press(visitor, 'Thumb up: more time'))
   await expectToRead(organizer, /1 of \d+ voted/)
+
+  await press(organizer, fromTour('Next topic'))
   await expectToRead(visitor, fromTour('What should we remember?'))
+  await answerField(visitor).fill(answer)
+  await press(visitor, 'Add')
+  await expectToRead(listener, answer)
 }
 
 async function closeBoard() {
@@ -144,5 +150,5 @@ async function publishNotes() {
   await expect(visitor).toHaveURL(/\/notes$/)
   await visitor.locator(`main a[href="${notesPath}"]`).first().click()
   await expect(visitor).toHaveURL(notesPath)
-  for (const text of [note, 'Listening was worth it']) await expectToRead(visitor, text)
+  for (const text of [note, answer, 'Listening was worth it']) await expectToRead(visitor, text)
 }

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
+import { answerField, bottomBar, choosePhase } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { axeFindings } from '#tests/support/browser/looks'
 import { signInAs } from '#tests/support/sites/site'
@@ -29,9 +29,13 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
 
   await page.clock.runFor(1_000)
   await bottomBar(page).locator('.next-step').click()
-  await page.getByRole('button', { name: /^What should we remember\?/ }).click()
+  await answerField(page).click()
   expect(await axeFindings(page)).toEqual([])
   await page.keyboard.type('Decaf works too\n')
+  await press('Share')
+  await press('Show the big screen')
+  await expect(page.locator('.wall-answer')).toHaveText('Decaf works too')
+  await press('Back to the board')
 
   await choosePhase(page, 'Closing round…')
   await press('Start closing round')

@@ -26,21 +26,20 @@ test('what an organizer edits out stays off the public board, and an action come
   await ben.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Ben' } })
   const topicId = await moderate({ type: 'propose', title: 'Clocks' })
   await moderate({ type: 'set-phase', phase: 'discussing' })
-  await moderate({ type: 'start-topic', topicId })
+  await moderate({ type: 'finish-topic', timeboxId: await moderate({ type: 'start-topic', topicId }) })
   await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Ben broke the clock' })
   await moderate({ type: 'add-line', topicId, kind: 'action', text: action })
 
   await test.step('the note field and the wall follow the setting', async () => {
     await Promise.all([ben.goto(board), page.goto(`${board}/screen`), outsider.goto(`${board}/screen`)])
-    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(/^Anyone on the web can read/)
+    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(/^Anyone can read it/)
     await expect(outsider.getByText('Ben broke the clock')).toBeVisible()
     await moderate({ type: 'change-settings', settings: { notesHidden: true } })
     await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Use two clocks' })
-    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(
-      /^Only people who take part.*with just a name/,
-    )
-    await expect(page.getByText('Use two clocks')).toBeVisible()
-    await expect(outsider.getByText('Latest takeaways')).toBeHidden()
+    await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(/^For those who take part/)
+    await expect(outsider.getByText('What should we remember?')).toBeVisible()
+    await expect(outsider.getByText('Ben broke the clock')).toBeHidden()
+    await expect(page.getByText('Ben broke the clock')).toBeVisible()
     await moderate({ type: 'change-settings', settings: { notesHidden: false } })
     await moderate({ type: 'set-phase', phase: 'closed' })
   })

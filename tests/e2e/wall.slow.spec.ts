@@ -54,6 +54,7 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     return count < 5 ? decided : room.counted(room.thumbs(decided, [], 4), 4)
   }
   const named = (board: Board) => ({ ...board, tableNames: Array(board.tableCount).fill(longestTableName) })
+  const finish = (board: Board) => room.moderate(board, { type: 'finish-topic' })
   const pile = (board: Board) =>
     Array.from({ length: 8 }).reduce<Board>(
       (next, _, at) =>
@@ -69,8 +70,11 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     'between topics': room.moderate(room.voting(usual), { type: 'set-phase', phase: 'discussing' }),
     discussing: room.noted(talking, ['Rehearse it on a Tuesday morning', 'Tell support first']),
     'longest discussion': room.noted(talkingLong, [longNote, longNote]),
+    'just discussed': finish(talking),
+    'just discussed, longest topics': finish(pile(talkingLong)),
+    'longest answer': room.noted(finish(talkingLong), [longNote]),
     pile: pile(talking),
-    'longest pile': room.noted(pile(talkingLong), [longNote]),
+    'longest pile': room.noted(pile(talkingLong), Array(7).fill(longNote)),
     'real thumbs': room.thumbs(room.discussing(room.collecting(roomTopics, { realThumbs: true })), []),
     'thumb vote': room.thumbs(talking, many),
     'no time limit': room.thumbs(room.discussing(room.collecting(longestTitles.slice(1), { romanVoteSeconds: 0 })), [
@@ -113,6 +117,11 @@ async function misfits(): Promise<string[]> {
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     const element = node.parentElement as Element
     if (element.closest('svg') || !node.textContent?.trim()) continue
+    // A takeaway is cut after a few lines on purpose, so its box counts instead of its text.
+    if (element.matches('.wall-answer')) {
+      parts.push({ element, name: 'takeaway', box: element.getBoundingClientRect() })
+      continue
+    }
     const range = new Range()
     range.selectNode(node)
     // A font's box is higher than its letters.
@@ -287,16 +296,17 @@ test('a real wall follows a split, and shows private takeaways only to a moderat
   expect(await hasTiles()).toBe(false)
 
   await moderate({ type: 'set-tables', count: 2 })
-  await moderate({ type: 'start-topic', topicId, table: 2 })
+  const timeboxId = await moderate({ type: 'start-topic', topicId, table: 2 })
   await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Use two clocks' })
   await expect(wall.locator('.wall-tile')).toHaveText([/^Table 1/, /^Table 2.*Clocks/])
   expect(await hasTiles()).toBe(true)
   await expect(page.getByRole('heading', { name: 'Clocks' })).toBeVisible()
   await expect(page.getByRole('img', { name: /^QR code.*\?table=2$/ })).toBeVisible()
-  await expect(page.getByText('Use two clocks')).toBeVisible()
   const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage()
   await plain.goto(address)
   await expect(plain.locator('.wall-tile').getByText('Clocks')).toBeInViewport()
+  await moderate({ type: 'finish-topic', timeboxId })
+  await expect(page.getByText('Use two clocks')).toBeVisible()
 
   await moderate({ type: 'set-phase', phase: 'closed' })
   await moderate({ type: 'set-takeaway', text: 'Ask early' })

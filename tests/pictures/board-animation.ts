@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import type { ThumbValue } from '#lib/board/model/state'
+import { answerField } from '#tests/e2e/support/board-page'
 import type { Frame } from '#tests/pictures/gif'
 import type { GuestName, Room } from '#tests/pictures/room'
 
@@ -56,19 +57,24 @@ const countdown: { left: number; ms: number; note?: { by: GuestName; kind: strin
 ]
 
 const thumbs: [GuestName, ThumbValue][] = [
-  ['Ada', 'up'],
+  ['Ada', 'down'],
   ['Barbara', 'up'],
   ['Leslie', 'sideways'],
-  ['Nancy', 'up'],
+  ['Nancy', 'down'],
   ['Jim', 'down'],
-  ['Edsger', 'up'],
+  ['Edsger', 'down'],
 ]
 
-/** Takes the moderator's board from the votes to the last thumb. */
+/** The topic's takeaway, in the parts that are typed from frame to frame. */
+const answerParts = ['Deduplicate ', 'where ', 'the money ', 'moves, ', 'not in ', 'the queue.']
+
+/** Takes the moderator's board from the votes to a takeaway on the first topic's note. */
 export async function takeBoardFrames(room: Room): Promise<Frame[]> {
   await room.moderator.setViewportSize(size)
 
-  return [...(await takeVotes(room)), ...(await takeTimebox(room)), ...(await takeThumbs(room))]
+  const frames: Frame[] = []
+  for (const take of [takeVotes, takeTimebox, takeThumbs, takeAnswer]) frames.push(...(await take(room)))
+  return frames
 }
 
 async function takeVotes({ moderator, guests, read, send, skip }: Room): Promise<Frame[]> {
@@ -132,10 +138,27 @@ async function takeThumbs({ moderator, guests, read, send }: Room): Promise<Fram
     frames.push(await takeFrame(moderator, 280))
   }
 
-  await send(moderator, { type: 'thumb', timeboxId, value: 'up' })
+  await send(moderator, { type: 'thumb', timeboxId, value: 'down' })
   await panel.getByText(`${people} of ${people} voted`).waitFor()
   await panel.getByRole('button', { pressed: true }).waitFor()
-  return [...frames, await takeFrame(moderator, 1400)]
+  return [...frames, await takeFrame(moderator, 1000)]
+}
+
+async function takeAnswer({ moderator }: Room): Promise<Frame[]> {
+  await moderator.getByRole('button', { name: 'Next topic' }).click()
+  await untilTimerShows(moderator, timeboxSeconds)
+  await moderator.mouse.move(0, 0)
+  const frames = [await takeFrame(moderator, 1000)]
+
+  await answerField(moderator).focus()
+  for (const part of answerParts) {
+    await moderator.keyboard.type(part)
+    frames.push(await takeFrame(moderator, 250))
+  }
+
+  await moderator.keyboard.press('Enter')
+  await moderator.locator('.takeaway-note-answer').waitFor()
+  return [...frames, await takeFrame(moderator, 2500)]
 }
 
 /** A board asks for the site's time when its tab comes forward, unless it is still asking. */

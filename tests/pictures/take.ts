@@ -49,7 +49,7 @@ async function takeMeetingPictures(browser: Browser, sample: PictureSite): Promi
   const room = await openRoom(browser, sample)
   const board = await saveReadmePicture('board.gif', await encodeGif(await takeBoardFrames(room)))
 
-  await continueDiscussion(room)
+  await raiseHands(room)
   await room.wall.setViewportSize({ width: 1200, height: 675 })
   await visit(room.wall, `${paths.board(sample.next.slug)}/screen`)
   const wall = await takeWallPicture(room.wall, 'wall')
@@ -80,10 +80,8 @@ async function takePhonePicture(guest: Page): Promise<string> {
   return saveManualPicture('phone', await guest.screenshot())
 }
 
-/** Gives the topic its second timebox, in which three guests raise their hands. */
-async function continueDiscussion({ moderator, guests, read, send, skip }: Room): Promise<void> {
+async function raiseHands({ guests, read, send, skip }: Room): Promise<void> {
   const { current, people } = await read()
-  await send(moderator, { type: 'continue-topic', timeboxId: current?.timebox.id })
 
   for (const name of ['Barbara', 'Leslie', 'Nancy'] as const) {
     const participantId = people.find((person) => person.name === name)?.id

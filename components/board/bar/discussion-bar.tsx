@@ -49,10 +49,9 @@ function ParticipantButtons({ hasTopic }: { hasTopic: boolean }): ReactNode {
 
   const mustChoose = tables && !isSeated
   const mayRunTable = tables && isSeated && !hasTopic
-  const leadsWithNotes = isInPerson && !mustChoose && !mayRunTable
   return (
     <>
-      {mayAddNote ? <NoteButton variant={leadsWithNotes ? 'primary' : 'secondary'} /> : null}
+      {mayAddNote ? <NoteButton /> : null}
       <RaiseHandButton variant={isInPerson ? 'secondary' : 'primary'} />
       {mustChoose ? (
         <Button className="run-table" onClick={() => openDialog({ kind: 'choose-table' })}>

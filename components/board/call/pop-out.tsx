@@ -58,7 +58,7 @@ export function PopOut({ target }: { target: Window }): ReactNode {
       </div>
       <RefusalMessage place={boardPlace} />
       {isDiscussing ? <PopOutControls /> : null}
-      <LiveRegion />
+      <LiveRegion inPopOut />
     </main>,
     target.document.body,
   )

@@ -9,6 +9,7 @@ import { MoreButton } from '#components/board/parts/more-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { IdleCup } from '#components/board/stage/timer.tsx'
+import { UnansweredTopics } from '#components/board/takeaway/unanswered-topics.tsx'
 import { NoteAuthor } from '#components/board/topics/topic-note-list.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
@@ -28,7 +29,7 @@ export function useMayWriteTakeaway(): boolean {
 /** `notesOffer` takes the field's place once the viewer's takeaway is sent. */
 type Props = { wasHeld: boolean; notesOffer?: ReactNode }
 
-/** The closing round on the café table: asks each participant for one takeaway, and shows them all. */
+/** The closing round on the café table: asks for the topics' missing takeaways and each participant's own. */
 export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
   const mayWrite = useMayWriteTakeaway() && wasHeld
   const all = useBoard(({ view }) => view.closing) ?? []
@@ -40,6 +41,7 @@ export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
   return (
     <section aria-label={t('Closing round')} data-home="closing-title" className="stage">
       <div className="stage-table closing-table">
+        <UnansweredTopics asks={mayWrite} />
         <h2 id="closing-title" tabIndex={-1} className="stage-title heading-tight">
           {titleOf({ asks, offersNotes: Boolean(ownId && notesOffer), hasTakeaways: all.length > 0 })}
         </h2>

@@ -25,6 +25,9 @@ type Kind = 'moderator' | 'public'
 
 export type PracticeServer = { serverFor(kind: Kind): BoardServer; snapshot(kind: Kind): Snapshot }
 
+/** The wall is in the moderator's browser, where a real one shows private notes too. */
+const withPublicNotes = (board: Board): Board => ({ ...board, settings: { ...board.settings, notesHidden: false } })
+
 /**
  * Runs a practice board in the browser, with the same rules as a real one. It serves one event stream at a time.
  * Simulated people act only while a stream is open.
@@ -41,7 +44,7 @@ export function createPracticeServer(first: Board): PracticeServer {
   }
 
   const snapshot = (kind: Kind) => ({
-    view: viewBoard(board, kind),
+    view: viewBoard(kind === 'public' ? withPublicNotes(board) : board, kind),
     me: kind === 'moderator' ? privateViewOfParticipant(board, practiceModeratorId, true) : null,
     present: [...board.participants.values()].filter(({ removedAt }) => removedAt === null).length,
   })

@@ -1,5 +1,5 @@
 /** The category of an announcement. If two of the same category are queued, only the later one is spoken. */
-export type AnnouncementKind = 'board' | 'own' | 'link'
+export type AnnouncementKind = 'board' | 'own' | 'link' | 'question'
 
 /** Minimum time between announcements, so that a screen reader can finish one before the next. */
 export const announcementIntervalMs = 2_000

@@ -2,7 +2,7 @@ import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
-import type { Id, LineKind, Meeting } from '#lib/board/model/state'
+import type { Id, Meeting } from '#lib/board/model/state'
 import type { BoardSeat } from '#lib/board/queries'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
@@ -95,8 +95,6 @@ export type BoardState = {
   joinFor: BoardCommand | null
   /** False while the cup, or the thumb vote in its place, is scrolled away. */
   isCupInSight: boolean
-  /** The kind of the unsent note in the main note field. Null while that is empty. */
-  unsentNoteKind: LineKind | null
   /** The id of the topic that the viewer has just added, while its confirmation is shown. Otherwise null. */
   added: Id | null
 }
@@ -161,7 +159,6 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     missed: [],
     news: { kind: 'board', text: '', count: 0 },
     isCupInSight: true,
-    unsentNoteKind: null,
     joinFor: null,
     added: null,
   }
@@ -349,7 +346,6 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     },
     setJoinFor: (joinFor: BoardCommand | null): void => setState({ joinFor }),
     setCupInSight: (isCupInSight: boolean): void => setState({ isCupInSight }),
-    setUnsentNoteKind: (unsentNoteKind: LineKind | null): void => setState({ unsentNoteKind }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
       setState(added === null ? { added } : { added, news: announcement(t('Your topic is on the board.'), 'own') })

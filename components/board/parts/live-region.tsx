@@ -8,7 +8,7 @@ import { t } from '#lib/translation/t'
 import { useLiveRegionHost } from './dialog-context.ts'
 
 /** A window's only ARIA live region. It moves into an open dialog, because the page behind the dialog is inert. */
-export function LiveRegion(): ReactNode {
+export function LiveRegion({ inPopOut = false }: { inPopOut?: boolean }): ReactNode {
   const { store } = useBoardLive()
   const place = useLiveRegionHost()
   const [spoken, speak] = useState({ text: '', count: 0 })
@@ -19,14 +19,16 @@ export function LiveRegion(): ReactNode {
     const announcer = createScreenReaderAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
     const unsubscribe = store.subscribe(() => {
       const { kind, text, count } = store.get().news
-      if (count !== lastCount) announcer.announce(kind, text)
+      // The pop-out has no field for an answer.
+      const isMeantForThisWindow = !inPopOut || kind !== 'question'
+      if (count !== lastCount && isMeantForThisWindow) announcer.announce(kind, text)
       lastCount = count
     })
     return () => {
       unsubscribe()
       announcer.stop()
     }
-  }, [store])
+  }, [store, inPopOut])
   const region = (
     <div role="status" aria-live="polite" className="sr-only">
       <p key={spoken.count} dir="auto">

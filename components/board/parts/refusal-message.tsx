@@ -8,11 +8,14 @@ import { Icon } from '#components/ui/icon.tsx'
 /** Shows why the last command from the UI element with the key `place` was refused. `LiveRegion` announces the text. */
 export function RefusalMessage({ place }: { place: string }): ReactNode {
   const refusal = useBoard((state) => state.refusals[place])
-  if (!refusal) return null
+  return refusal ? <RefusalText>{refusal.message}</RefusalText> : null
+}
+
+export function RefusalText({ id, children }: { id?: string; children: string }): ReactNode {
   return (
-    <p className="refusal">
+    <p id={id} className="refusal">
       <Icon of={TriangleAlert} />
-      <span>{refusal.message}</span>
+      <span>{children}</span>
     </p>
   )
 }

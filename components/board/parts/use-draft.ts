@@ -37,7 +37,7 @@ export function useDraft(
 }
 
 /** Empty for a visitor. */
-function draftOwnerOf({ me, viewer }: BoardState): string {
+export function draftOwnerOf({ me, viewer }: BoardState): string {
   return viewerIdsOf(me, viewer)[0] ?? ''
 }
 

@@ -43,7 +43,7 @@ export function createShortcutHandler(page: Document, context: ShortcutContext) 
     const from = event.target as HTMLElement
     const isEscape = event.key === 'Escape' && !event.isComposing
     if (isEscape || event.key === 'Tab') endTyping()
-    if (isEscape && from.matches('[data-key="line"], [data-key="propose"]')) leaveField(from)
+    if (isEscape && from.matches('[data-key="line"], [data-key="answer"], [data-key="propose"]')) leaveField(from)
 
     // A space would scroll the page, or press the button that got the focus.
     if (event.key === ' ' && isTyping(from) && !from.closest(textInputSelector)) event.preventDefault()

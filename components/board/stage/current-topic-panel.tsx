@@ -11,6 +11,7 @@ import { currentThumbVoteOf, mustChooseTable } from '#components/board/live/thum
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
+import { EndedTopicNote } from '#components/board/takeaway/ended-topic-note.tsx'
 import { TopicByline, TopicMoreButton, useOpenTopicOnPress } from '#components/board/topics/card.tsx'
 import { MergedTopics } from '#components/board/topics/merged-topics.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -32,6 +33,7 @@ export function CurrentTopicPanel(): ReactNode {
       <div className="stage-table">
         {topic ? <StageSticky topic={topic} /> : <NoTopicLeft />}
         <CupPlace />
+        <EndedTopicNote />
       </div>
       {current ? <SpeakingQueue /> : <BetweenTopics hasNext={topic !== undefined} />}
     </section>

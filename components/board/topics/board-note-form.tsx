@@ -1,17 +1,16 @@
 'use client'
 
-import { Pencil, TriangleAlert } from 'lucide'
+import { Pencil } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate, normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
+import { normalizeNoteInput } from '#components/board/live/labels-and-formatting.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { focusNoteField } from '#components/board/parts/focus-fields.ts'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
+import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
-import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
@@ -23,7 +22,7 @@ import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteKindSelect, NoteTopicSelect } from './note-selects.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
-import { useBeginNote, useDropUnusedPreset, useReportUnsentNote } from './use-note-buttons.ts'
+import { SavedElsewhere } from './saved-elsewhere.tsx'
 import { type LineDraft, noteDraftName, useNoteDraft } from './use-note-draft.ts'
 
 type Props = {
@@ -32,20 +31,16 @@ type Props = {
   line?: LineView
   /** For the board's main note field, which stays while topics change, and can also write to the previous topic. */
   isMain?: boolean
-  /** The topic whose takeaway the board asks for, right above this form. */
-  askedTopicId?: Id | undefined
   onDone?: () => void
 }
 
 const emptyDraft: LineDraft = { kind: 'note', text: '' }
 
 /** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
-export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onDone }: Props): ReactNode {
+export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
   const { run, store, boardId } = useBoardLive()
   const input = useRef<HTMLTextAreaElement>(null)
   const [draft, setDraft] = useState<LineDraft>(line ?? emptyDraft)
-  // A preset form keeps its topic and kind even without text.
-  const [isPreset, setPreset] = useState(false)
   const [wasFocused, setFocused] = useState(false)
   const [savedTo, setSavedTo] = useState<{ topicId: Id; shownId: Id } | null>(null)
   const hintId = useId()
@@ -58,14 +53,6 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
   }, [])
   const draftName = noteDraftName(isMain ? boardId : topicId)
   const storeDraft = useNoteDraft(line ? null : draftName, restoreIfEmpty)
-
-  const begin = useCallback((takeawayTopicId: Id | null) => {
-    setDraft(takeawayTopicId ? { kind: 'takeaway', text: '', topicId: takeawayTopicId } : emptyDraft)
-    setPreset(takeawayTopicId !== null)
-  }, [])
-  useBeginNote(input, begin)
-  useDropUnusedPreset(isPreset && draft.text === '' && draft.topicId !== askedTopicId, begin)
-  useReportUnsentNote(isMain && draft.text.trim() ? draft.kind : null)
 
   // Text may have been typed before the scripts started.
   useEffect(() => setDraft((known) => ({ ...known, text: input.current?.value ?? '' })), [])
@@ -87,7 +74,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
   function handleInput({ currentTarget }: FormEvent<HTMLFormElement>): void {
     const typed = readBoardNoteForm(currentTarget, targetId)
     const { topicId: _chosen, ...withoutTopic } = typed
-    save(typed.text || isPreset ? typed : withoutTopic)
+    save(typed.text ? typed : withoutTopic)
     store.clearRefusal(place)
   }
 
@@ -105,7 +92,6 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
     if (!line) {
       field.value = ''
       save(emptyDraft)
-      setPreset(false)
     }
 
     if ((await run(noteCommandOf(typed, line), place)).ok) {
@@ -119,7 +105,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
     restoreIfEmpty(typed)
   }
 
-  const isInUse = line !== undefined || draft.text !== '' || isPreset
+  const isInUse = line !== undefined || draft.text !== ''
   return (
     <form
       className={cx('line-form needs-script', (isInUse || wasFocused) && 'in-use')}
@@ -134,8 +120,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
           name="text"
           text={draft.text}
           data-key={isMain ? 'line' : undefined}
-          data-preset={isPreset || undefined}
-          placeholder={placeholderOf(isPreset, (askedTopicId ?? topicId) !== topicId)}
+          placeholder={t('Add a note')}
           aria-label={line ? t('Note') : t('Add a note to {title}', { title: target?.title ?? '' })}
           aria-invalid={error ? true : undefined}
           aria-describedby={hintId}
@@ -143,18 +128,15 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
         />
         <Icon of={Pencil} size={18} />
       </div>
-      {error ? (
-        <p id={hintId} className="refusal">
-          <Icon of={TriangleAlert} />
-          <span>{error}</span>
-        </p>
-      ) : null}
+      {error ? <RefusalText id={hintId}>{error}</RefusalText> : null}
       {isInUse ? (
         <>
           {isMain ? <NoteTopicSelect chosenId={targetId} /> : null}
           <NoteKindSelect kind={draft.kind} />
           {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
-          <SendOrCancelButton isEditing={line !== undefined} hasText={draft.text !== ''} busy={busy} />
+          <SendButton variant="secondary" busy={busy}>
+            {line ? t('Save') : t('Add')}
+          </SendButton>
         </>
       ) : null}
       {savedTo?.shownId === topicId && savedTo.topicId !== topicId ? (
@@ -162,41 +144,6 @@ export function BoardNoteForm({ topicId, line, isMain = false, askedTopicId, onD
       ) : null}
       {error ? null : <NoteVisibilityHint id={hintId} hidden={!isInUse} />}
     </form>
-  )
-}
-
-/** Below a question about another topic, the field must not look like the place for the answer. */
-function placeholderOf(isPreset: boolean, asksAboutOtherTopic: boolean): string {
-  if (isPreset) return t('One sentence is enough')
-
-  return asksAboutOtherTopic ? t('Add a note on the new topic') : t('Add a note')
-}
-
-type ButtonProps = { isEditing: boolean; hasText: boolean; busy: boolean }
-
-/** A new note without text is a preset one. Cancel leads back to a plain note. */
-function SendOrCancelButton({ isEditing, hasText, busy }: ButtonProps): ReactNode {
-  if (!isEditing && !hasText)
-    return (
-      <Button variant="secondary" onClick={() => focusNoteField()}>
-        {t('Cancel')}
-      </Button>
-    )
-
-  return (
-    <SendButton variant="secondary" busy={busy}>
-      {isEditing ? t('Save') : t('Add')}
-    </SendButton>
-  )
-}
-
-/** Confirms a note that doesn't appear below the field, since it is on another topic. */
-function SavedElsewhere({ topicId }: { topicId: Id }): ReactNode {
-  const title = useBoard(({ index }) => index.topics.get(topicId)?.title ?? '')
-  return (
-    <p className="fact col-span-full rounded-field bg-yes-soft px-3 py-2">
-      {t('Your note is saved under “{title}”.', { title: bidiIsolate(title) })}
-    </p>
   )
 }
 

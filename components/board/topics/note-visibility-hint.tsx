@@ -5,56 +5,49 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
-import type { Settings } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
+/** One line below a field: who reads what is typed there, and that it may be published. */
 export function NoteVisibilityHint({ id, hidden = false }: { id: string; hidden?: boolean }): ReactNode {
-  const membersOnly = useIsMembersOnly()
-  const words = useBoard(({ view }) => noteVisibilityText(view.settings, view.locked, membersOnly))
-  const { practice } = useBoardLive()
+  const { icon, hint } = useNoteReaders()
+  const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
   return (
     <p id={id} hidden={hidden} className="readers-hint">
-      {practice ? t('Practice notes aren’t saved. Only you see them.') : words}
+      <Icon of={icon} size={14} />
+      {hint} {isChathamHouse ? <span className="inline-block">{t('Leave out names.')}</span> : null}
     </p>
   )
 }
 
-/** Who can read the notes, in a few words. */
+/** Who can read the notes, beside their heading. */
 export function NoteReaders(): ReactNode {
-  const { icon, text } = useNoteReaders()
+  const { icon, label } = useNoteReaders()
   return (
     <p className="note-readers">
       <Icon of={icon} size={14} />
-      {text}
+      {label}
     </p>
   )
 }
 
-function useNoteReaders(): { icon: IconNode; text: string } {
+function useNoteReaders(): { icon: IconNode; label: string; hint: string } {
   const isPrivate = useBoard(({ view }) => view.settings.notesHidden)
   const membersOnly = useIsMembersOnly()
   const { practice } = useBoardLive()
 
-  if (practice) return { icon: Lock, text: t('Only you see these') }
-  if (isPrivate) return { icon: Lock, text: t('Only for people who take part') }
-  if (membersOnly) return { icon: Users, text: t('All members can read these') }
-  return { icon: Globe, text: t('Anyone on the web can read these') }
-}
+  if (practice) return { icon: Lock, label: t('Only you see these'), hint: t('Practice notes aren’t saved.') }
+  if (isPrivate)
+    return {
+      icon: Lock,
+      label: t('Only for people who take part'),
+      hint: t('For those who take part, until published.'),
+    }
+  if (membersOnly)
+    return { icon: Users, label: t('All members can read these'), hint: t('For all members. It may be published.') }
 
-function noteVisibilityText(
-  { notesHidden, chathamHouse, admission }: Settings,
-  locked: boolean,
-  membersOnly: boolean,
-): string {
-  const allCanRead = membersOnly ? t('All members can read these notes.') : t('Anyone on the web can read these notes.')
-  const allCanJoin = membersOnly ? t('Any member can join.') : t('Anyone can join with just a name.')
-
-  return [
-    notesHidden ? t('Only people who take part can read notes, until an organizer publishes them.') : allCanRead,
-    notesHidden && admission === 'guests' && !locked && allCanJoin,
-    chathamHouse && t('Chatham House Rule: leave out names.'),
-    !chathamHouse && !notesHidden && t('Only this board sees who wrote them.'),
-  ]
-    .filter(Boolean)
-    .join(' ')
+  return {
+    icon: Globe,
+    label: t('Anyone on the web can read these'),
+    hint: t('Anyone can read it. It may be published.'),
+  }
 }

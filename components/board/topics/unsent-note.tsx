@@ -6,6 +6,7 @@ import { mayWriteTakeaway } from '#components/board/live/closed-board.ts'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { mayWriteNotes } from '#components/board/live/people.ts'
 import { boardPlace } from '#components/board/live/places.ts'
+import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
@@ -43,11 +44,6 @@ export function UnsentNote(): ReactNode {
       </Button>
     </section>
   )
-}
-
-function focusAtEnd(field: HTMLTextAreaElement | null): void {
-  field?.focus()
-  field?.setSelectionRange(field.value.length, field.value.length)
 }
 
 /** Lets the writer finish the sentence that the closing interrupted. */

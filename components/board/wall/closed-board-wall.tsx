@@ -13,9 +13,9 @@ import { FittedPages } from './auto-fit-pages.tsx'
 import { DiscussedTopics } from './discussed-topics.tsx'
 import { useIsOnline } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
-import { useBoardViewWithNotes } from './takeaways.tsx'
 import { discussedTopicsOf } from './topic-columns.tsx'
 import { usePaging } from './use-paging.ts'
+import { useBoardViewWithNotes } from './use-view-with-notes.ts'
 
 /** One topic's takeaways, or one closing-round takeaway, which has no title or table. */
 type TakeawayCard = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }

@@ -2,80 +2,115 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { nextTopicOf, previousTopicOf } from '#components/board/live/stage-topics.ts'
 import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { EmptyCup } from '#components/ui/timer-cup.tsx'
+import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
+import type { LineView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
+import { AutoFitPages } from './auto-fit-pages.tsx'
+import { DiscussedNote } from './discussed-note.tsx'
 import { RaisedHands } from './raised-hands.tsx'
-import { LatestTakeaways, latestTakeaways, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
 import { ColumnHeading, DiscussedColumn, ToDiscussColumn } from './topic-columns.tsx'
-
-type Props = { event: MeetingEnd; join: ReactNode; table: number | undefined }
+import { useBoardViewWithNotes } from './use-view-with-notes.ts'
 
 /** The wall during the discussion: To discuss, Discussing and Discussed. A thumb vote replaces all three columns. */
-export function DiscussionWall({ event, join, table }: Props): ReactNode {
+export function DiscussionWall({ event, join }: { event: MeetingEnd; join: ReactNode }): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
   const round = useBoard(currentThumbVoteOf)
-  const hands = useBoard(({ view }) => view.counts.hands)
+  const previous = useBoard(previousTopicOf)
   const notes = useBoardViewWithNotes()
-  const position = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.position ?? 0)
   if (round) return <ThumbVote round={round} title={title} />
-  const takeaways = notes ? latestTakeaways(notes, table) : []
+
+  const lines = notes && !notes.notesWithheld ? notes.lines : null
+  const ended = previous?.hidden ? undefined : previous
   return (
     <div className="wall-body wall-discussion">
       <div className="wall-side">
         <ToDiscussColumn event={event} compact={join !== null} />
         {join}
       </div>
-      <section className="wall-topic">
-        {current ? (
-          <>
-            <ColumnHeading title={t('Discussing')} />
-            <StickyNote seed={colorSeedOf({ position })}>
-              <WallTitle title={title} />
-            </StickyNote>
-            <div className="wall-cup">
-              <TopicTimer current={current} />
-            </div>
-            <p className="wall-topic-hands">
-              <RaisedHands count={hands} />
-            </p>
-          </>
-        ) : (
-          <NextTopicOnWall />
-        )}
-      </section>
+      {current ? (
+        <CurrentTopicOnWall current={current} title={title} />
+      ) : (
+        <BetweenTopicsOnWall ended={ended} lines={lines ?? []} />
+      )}
       <div className="wall-side">
-        <DiscussedColumn compact={takeaways.length > 0} />
-        <LatestTakeaways takeaways={takeaways} />
+        <DiscussedColumn lines={lines} endedId={ended?.id} isEndedInMiddle={!current} />
       </div>
     </div>
   )
 }
 
+function CurrentTopicOnWall({ current, title }: { current: Current; title: string }): ReactNode {
+  const hands = useBoard(({ view }) => view.counts.hands)
+  const position = useBoard(({ index }) => index.topics.get(current.topicId)?.position ?? 0)
+  return (
+    <section className="wall-topic">
+      <ColumnHeading title={t('Discussing')} />
+      <StickyNote seed={colorSeedOf({ position })}>
+        <WallTitle title={title} />
+      </StickyNote>
+      <div className="wall-cup">
+        <TopicTimer current={current} />
+      </div>
+      <p className="wall-topic-hands">
+        <RaisedHands count={hands} />
+      </p>
+    </section>
+  )
+}
+
+/** The topic that just ended takes the middle. Before the first one, an empty cup does. */
+function BetweenTopicsOnWall({
+  ended,
+  lines,
+}: {
+  ended: TopicView | undefined
+  lines: readonly LineView[]
+}): ReactNode {
+  const people = useBoard(({ view, table, present }) => view.tables?.[(table ?? 1) - 1]?.people ?? present)
+  if (ended)
+    return (
+      <AutoFitPages heading={<ColumnHeading title={t('Just discussed')} />} className="wall-list wall-just-discussed">
+        <DiscussedNote as="div" topic={ended} lines={lines} asks />
+        <div className="wall-up-next">
+          <NextTopicOnWall />
+        </div>
+      </AutoFitPages>
+    )
+
+  return (
+    <section className="wall-topic">
+      <NextTopicOnWall>
+        <div className="wall-cup">
+          <EmptyCup total={people} filled={people} />
+        </div>
+      </NextTopicOnWall>
+    </section>
+  )
+}
+
 /** Shows the same next topic as the participants' boards. If a table's queue is empty, the topic is another table's. */
-function NextTopicOnWall(): ReactNode {
+function NextTopicOnWall({ children }: { children?: ReactNode }): ReactNode {
   const next = useBoard(nextTopicOf)
   const from = useBoard(({ view }) =>
     next?.elsewhere ? t('From {tableName}', { tableName: tableLabelOf(view, next.elsewhere) }) : null,
   )
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
-  const people = useBoard(({ view, table, present }) => view.tables?.[(table ?? 1) - 1]?.people ?? present)
   return (
     <>
       <ColumnHeading title={t('Up next')} />
       <WallTitle title={next?.title ?? (othersTalk ? t('No topics are left.') : t('We’ve covered everything.'))} />
-      <div className="wall-cup">
-        <EmptyCup total={people} filled={people} />
-      </div>
+      {children}
       <p className="wall-word">{from ?? (next?.introduced ? t('Someone will introduce it.') : null)}</p>
     </>
   )

@@ -90,7 +90,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
       ) : split && !table ? (
         <Tiles join={join} />
       ) : (
-        <DiscussionWall event={event} join={join} table={table} />
+        <DiscussionWall event={event} join={join} />
       )}
     </main>
   )

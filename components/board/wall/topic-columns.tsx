@@ -7,15 +7,17 @@ import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-dis
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
-import type { BoardView, TopicView } from '#lib/board/view/view'
+import type { Id } from '#lib/board/model/state'
+import type { BoardView, LineView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { AutoFitPages } from './auto-fit-pages.tsx'
+import { DiscussedNote } from './discussed-note.tsx'
 import { TopicNote } from './topic-note.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const maxTopics = 4
 const maxTopicsWithQrCode = 3
-const maxTopicsWithTakeaways = 2
+const maxTopicsWithTakeaways = 3
 /** Discussed topics that don't fit are drawn as thin strips under the pile, at most this many. */
 const maxEdges = 8
 
@@ -38,7 +40,9 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
   ].filter(Boolean)
   return (
     <AutoFitPages heading={<ColumnHeading title={t('To discuss')} count={waiting.length} />} className="wall-list">
-      <TopicPile topics={waiting} listed={compact ? maxTopicsWithQrCode : maxTopics} />
+      <TopicPile topics={waiting} listed={compact ? maxTopicsWithQrCode : maxTopics}>
+        {({ id }) => <TopicNote key={id} id={id} />}
+      </TopicPile>
       {remarks.length > 0 ? <p className="wall-hint">{remarks.join(' ')}</p> : null}
     </AutoFitPages>
   )
@@ -51,22 +55,42 @@ export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicV
     .toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
 }
 
-/** The pile of discussed topics, with the latest on top. If `compact`, it leaves room for takeaways. */
-export function DiscussedColumn({ compact }: { compact: boolean }): ReactNode {
-  const topics = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
+type DiscussedProps = {
+  /** Null if this wall may not read the notes. It could not tell when the question is answered, so it doesn't ask. */
+  lines: readonly LineView[] | null
+  /** The topic that ended last. Only this one asks for its takeaway. */
+  endedId: Id | undefined
+  /** Leaves that topic out, since it is in the middle of the wall. */
+  isEndedInMiddle: boolean
+}
+
+/** The pile of discussed topics with their takeaways, the latest on top. */
+export function DiscussedColumn({ lines, endedId, isEndedInMiddle }: DiscussedProps): ReactNode {
+  const all = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
+  const topics = isEndedInMiddle ? all.filter(({ id }) => id !== endedId) : all
   return (
-    <AutoFitPages heading={<ColumnHeading title={t('Discussed')} count={topics.length} />} className="wall-list">
-      <TopicPile topics={topics} listed={compact ? maxTopicsWithTakeaways : maxTopics} />
+    <AutoFitPages heading={<ColumnHeading title={t('Discussed')} count={all.length} />} className="wall-list">
+      <TopicPile topics={topics} listed={lines ? maxTopicsWithTakeaways : maxTopics}>
+        {(topic) => (
+          <DiscussedNote
+            key={topic.id}
+            as="li"
+            topic={topic}
+            lines={lines ?? []}
+            asks={lines !== null && topic.id === endedId}
+          />
+        )}
+      </TopicPile>
     </AutoFitPages>
   )
 }
 
-function TopicPile({ topics, listed }: { topics: readonly TopicView[]; listed: number }): ReactNode {
+type PileProps = { topics: readonly TopicView[]; listed: number; children: (topic: TopicView) => ReactNode }
+
+function TopicPile({ topics, listed, children: noteOf }: PileProps): ReactNode {
   return (
     <ol className="wall-pile">
-      {topics.slice(0, listed).map(({ id }) => (
-        <TopicNote key={id} id={id} />
-      ))}
+      {topics.slice(0, listed).map(noteOf)}
       {topics.slice(listed, listed + maxEdges).map((topic) => (
         <StickyNote key={topic.id} as="li" seed={colorSeedOf(topic)} aria-hidden="true" />
       ))}

@@ -22,6 +22,11 @@ export function takeawaysOf({
   }
 }
 
+/** Whether a note answers “What should we remember?” for its topic. */
+export function isVisibleTakeaway({ kind, hidden }: LineView): boolean {
+  return kind === 'takeaway' && !hidden
+}
+
 /** Whether people can add a takeaway. `now` is the server's time. */
 export function isClosingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
   return !view.cancelled && checkClosingRoundOpen(view, now) === null

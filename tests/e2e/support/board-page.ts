@@ -1,6 +1,11 @@
 import type { Locator, Page } from '@playwright/test'
 
-// Steps on a board's page that lead through a menu.
+// Parts of a board's page, and steps that lead through a menu.
+
+/** The field on a topic's sticky note. */
+export function answerField(page: Page): Locator {
+  return page.getByRole('textbox', { name: /^What should we remember\?/ })
+}
 
 export function bottomBar(page: Page): Locator {
   return page.getByRole('region', { name: 'What to do now' })

@@ -81,13 +81,19 @@ it('shows moderators the remaining topics, with a button for each and one for al
   expect(shownTo('ana', board, NextEventCard, { next: null })).toBe('')
 })
 
+const withTeaAnswered = act(discussingTea(), by('bo'), {
+  type: 'add-line',
+  topicId: 'tea',
+  kind: 'takeaway',
+  text: 'Hot',
+})
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
 const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) =>
   wordsOf(shownTo(who, board, ClosingRound, { wasHeld: true }))
 
 it('asks participants for a takeaway until they have one, and shows their own first', () => {
-  expect(round(null, closed())).toBe('This board is closed.')
-  const one = say(closed(), 'ana', 'Brew')
+  expect(round(null, closed(withTeaAnswered))).toBe('This board is closed.')
+  const one = say(closed(withTeaAnswered), 'ana', 'Brew')
   expect(round('bo', one)).toMatch(/What’s your takeaway\?.*Brew Ana$/)
   expect(round('bo', say(one, 'bo', 'Nap'))).toBe(
     'Takeaways Thank you. One more thing: rate the hour . Nap You Brew Ana',
@@ -155,9 +161,10 @@ it('asks for no takeaway and no rating if the board was closed before its meetin
 
 it('names discussed topics with their time and their decisions, and folds the rest away', () => {
   const noted = act(discussingTea(), by('ana'), { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Green' })
+  // The first is on the note that asks for its takeaway.
   for (const [board, named] of [
-    [closed(noted), ['Tea', 'Tea']],
-    [closed(), ['Tea']],
+    [closed(noted), ['Tea', 'Tea', 'Tea']],
+    [closed(), ['Tea', 'Tea']],
   ] as const) {
     const page = drawn(board, 'mo', createElement(ClosedPage))
     const unfolded = wordsOf(page.replace(/<details.*?<\/details>/g, ''))

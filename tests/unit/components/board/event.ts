@@ -1,5 +1,6 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { type BoardEvent, BoardEventProvider } from '#components/board/parts/event-context.tsx'
+import { AnswersProvider } from '#components/board/takeaway/answers-context.tsx'
 
 /** An hour that starts at `noon`. */
 export const event: BoardEvent = {
@@ -17,5 +18,5 @@ export const event: BoardEvent = {
 
 export function atEvent(part: ReactNode, changes: Partial<BoardEvent> = {}): ReactNode {
   const props = { event: { ...event, ...changes } } as ComponentProps<typeof BoardEventProvider>
-  return createElement(BoardEventProvider, props, part)
+  return createElement(BoardEventProvider, props, createElement(AnswersProvider, null, part))
 }

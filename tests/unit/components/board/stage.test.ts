@@ -150,7 +150,7 @@ it('shows the thumbs in the bar while the vote is open and out of sight', () => 
   expect(foot(discussingTea(), noon)).not.toContain(thumb)
   expect(foot(votingOnTea(), opened)).toContain(thumb)
   expect(foot(counted('up', 'up'), closed)).not.toContain(thumb)
-  expect(wordsOf(foot(counted('up', 'up'), closed))).toMatch(/^Another 3 minutes .*Add takeaway Raise hand$/)
+  expect(wordsOf(foot(counted('up', 'up'), closed))).toMatch(/^Another 3 minutes .*Add a note Raise hand$/)
 })
 
 it.each([

@@ -1,123 +1,135 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
-import { firstMinuteEndOf, topicToAskAboutOf } from '#components/board/live/stage-topics.ts'
+import { ClosingRound } from '#components/board/closing/closing-round.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
+import { EndedTopicNote } from '#components/board/takeaway/ended-topic-note.tsx'
+import { sendAnswer } from '#components/board/takeaway/send-answer.ts'
+import { closingPileOf, endedTopicOf } from '#components/board/takeaway/topics-to-ask-about.ts'
 import type { Board, Settings } from '#lib/board/model/state'
-import {
-  aBoard,
-  act,
-  by,
-  discussingTea,
-  minutes,
-  noon,
-  seconds,
-  site,
-  votingOnTea,
-  withTopics,
-} from '#tests/unit/board/boards'
+import { viewBoard } from '#lib/board/view/view'
+import { aBoard, act, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 import { storeOf } from './stores.ts'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const end = noon + minutes(5)
 const muchLater = end + minutes(30)
+const question = 'What should we remember?'
 
-function asked(board: Board, now = end, who: string | null = 'ana'): string | undefined {
-  const state = storeOf(who, board).get()
-  return topicToAskAboutOf(state, firstMinuteEndOf(state) <= now)?.id
-}
-
-const askedOfEach = (board: Board) => ['ana', 'bo', 'mo'].map((who) => asked(board, end, who))
+const asked = (board: Board, who: string | null = 'ana') => endedTopicOf(storeOf(who, board).get())?.id
+const askedOfEach = (board: Board) => ['ana', 'bo', 'mo'].map((who) => asked(board, who))
+const note = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana', now = end) =>
+  wordsOf(drawn(board, who, createElement(EndedTopicNote), now))
 const teaWith = (settings: Partial<Settings>) => discussingTea(withTopics(aBoard(settings)))
 const onNaps = (board = discussingTea()) => act(board, mo, { type: 'next-topic', id: 'next', topicId: 'naps' }, end)
+const close = (board: Board) => act(board, mo, { type: 'set-phase', phase: 'closed' }, end)
+const answerTea = (board: Board, who: typeof ana, text: string) =>
+  act(board, who, { type: 'add-line', id: text, topicId: 'tea', kind: 'takeaway', text })
 
-describe('the current topic', () => {
-  it('is asked about once time is up, of those who owe no thumb', () => {
-    expect(asked(discussingTea(), noon)).toBeUndefined()
-
+describe('during the discussion', () => {
+  it('a running topic is not asked about, even once its time is up', () => {
     const voted = act(votingOnTea(), ana, { type: 'thumb', value: 'down' }, end)
-    expect(askedOfEach(voted)).toEqual(['tea', undefined, undefined])
+
+    for (const board of [discussingTea(), voted, votingOnTea(teaWith({ realThumbs: true }))])
+      expect(askedOfEach(board)).toEqual([undefined, undefined, undefined])
   })
 
-  it('is asked about at once with real thumbs, until it gets more time', () => {
-    const timeIsUp = votingOnTea(teaWith({ realThumbs: true }))
-    expect(askedOfEach(timeIsUp)).toEqual(['tea', 'tea', 'tea'])
-    expect(asked(act(timeIsUp, mo, { type: 'continue-topic' }, end))).toBeUndefined()
+  it('the topic that ended last asks throughout the next one', () => {
+    expect(note(onNaps())).toBe(`Tea ${question} Answer Anyone can read it. It may be published.`)
+    expect(note(onNaps(), 'ana', muchLater)).toContain(question)
+    expect(asked(act(onNaps(), mo, { type: 'finish-topic' }, end))).toBe('naps')
   })
 
-  it('takes the place of the previous one when its time is up early', () => {
-    const ended = act(onNaps(teaWith({ realThumbs: true })), mo, { type: 'end-timebox' }, end)
-    const timeIsUp = act(ended, site, { type: 'time-up', timeboxId: 'next', endsAt: end, countedIds: [] }, end)
-    expect(asked(timeIsUp)).toBe('naps')
-  })
-})
-
-describe('the previous topic', () => {
-  it('is asked about until the next has run for a minute, however long its timebox is', () => {
-    for (const board of [onNaps(), act(onNaps(), mo, { type: 'extend-timebox', seconds: 60 }, end)]) {
-      expect(asked(board, end + seconds(59))).toBe('tea')
-      expect(asked(board, end + seconds(60))).toBeUndefined()
-    }
-  })
-
-  it('loses no time to a pause', () => {
-    const paused = act(onNaps(), mo, { type: 'pause-timebox' }, end + seconds(40))
-    expect(asked(paused, muchLater)).toBe('tea')
-
-    const resumed = act(paused, mo, { type: 'resume-timebox' }, muchLater)
-    expect(asked(resumed, muchLater + seconds(19))).toBe('tea')
-    expect(asked(resumed, muchLater + seconds(20))).toBeUndefined()
-  })
-
-  it('does not come back with a later pause or timebox', () => {
-    const paused = act(onNaps(), mo, { type: 'pause-timebox' }, end + minutes(2))
-    expect(asked(paused, muchLater)).toBeUndefined()
-    expect(asked(act(onNaps(), mo, { type: 'continue-topic' }, muchLater), muchLater)).toBeUndefined()
-  })
-
-  it('is asked about until the board closes, if it was the last', () => {
-    const finished = act(onNaps(), mo, { type: 'finish-topic' }, end)
-    expect(asked(finished, muchLater)).toBe('naps')
-    expect(asked(act(finished, mo, { type: 'set-phase', phase: 'closed' }, end))).toBeUndefined()
-  })
-
-  it('is not asked about after an undo, or once it is hidden', () => {
+  it('it is not asked about after an undo, or once it is hidden', () => {
     expect(asked(act(onNaps(), mo, { type: 'undo', actId: 'next' }, end))).toBeUndefined()
     expect(asked(act(onNaps(), mo, { type: 'hide', what: 'topic', targetId: 'tea' }, end))).toBeUndefined()
   })
+
+  it('one visible takeaway ends the question for everyone, and no other note does', () => {
+    const noted = act(onNaps(), bo, { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Buy some' })
+    expect(note(noted)).toContain(question)
+
+    const answered = answerTea(noted, bo, 'Green')
+    for (const who of ['ana', 'bo', 'mo', null] as const) expect(note(answered, who)).toBe('Tea Green')
+
+    const hidden = act(answered, mo, { type: 'hide', what: 'line', targetId: 'Green' })
+    for (const who of ['ana', 'bo', 'mo'] as const) expect(note(hidden, who)).toMatch(/^Tea What should we remember/)
+  })
+
+  it('of two answers, the slower writer sees both', () => {
+    const board = answerTea(answerTea(onNaps(), bo, 'Green'), ana, 'Black')
+    expect([note(board, 'ana'), note(board, 'bo')]).toEqual(['Tea Green Black', 'Tea Green'])
+  })
+
+  it.each([{}, { chathamHouse: true }, { notesHidden: true }])(
+    'asks all alike, but no visitor, with %o',
+    (settings) => {
+      const board = onNaps(teaWith(settings))
+      expect(askedOfEach(board)).toEqual(['tea', 'tea', 'tea'])
+      expect(asked(board, null)).toBeUndefined()
+    },
+  )
+
+  it('says who reads the answer, and under the Chatham House Rule to leave out names', () => {
+    const board = onNaps(teaWith({ notesHidden: true, chathamHouse: true }))
+    expect(note(board)).toContain('For those who take part, until published. Leave out names.')
+  })
+
+  it('asks only at the topic’s table', () => {
+    const split = act(withTopics(), mo, { type: 'set-tables', count: 2 })
+    const finished = act(discussingTea(split), mo, { type: 'finish-topic' }, end)
+
+    expect(asked(finished)).toBeUndefined()
+    expect(asked(act(finished, ana, { type: 'sit', table: 1 }))).toBe('tea')
+    expect(asked(act(finished, ana, { type: 'sit', table: 2 }))).toBeUndefined()
+  })
+
+  it('neither the notes nor the bar ask', () => {
+    const parts = createElement('div', null, createElement(CurrentTopicNotes), createElement(DiscussionBar))
+    expect(wordsOf(drawn(onNaps(), 'ana', parts, end))).not.toMatch(/remember|Add takeaway/)
+  })
 })
 
-it('ends for everyone with one visible takeaway, and with no other note', () => {
-  const noted = act(onNaps(), bo, { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Buy some' })
-  expect(asked(noted)).toBe('tea')
+describe('the closing round', () => {
+  const pile = (board: Board, asks = true, begunIds: string[] = []) =>
+    closingPileOf(storeOf('ana', board).get(), asks, begunIds).map(({ id }) => id)
 
-  const answered = act(noted, bo, { type: 'add-line', id: 'green', topicId: 'tea', kind: 'takeaway', text: 'Green' })
-  expect(askedOfEach(answered)).toEqual([undefined, undefined, undefined])
+  it('asks about visible topics without a takeaway, latest first', () => {
+    expect(pile(close(onNaps()))).toEqual(['naps', 'tea'])
+    expect(pile(close(answerTea(onNaps(), bo, 'Green')))).toEqual(['naps'])
+    expect(pile(act(close(onNaps()), mo, { type: 'hide', what: 'topic', targetId: 'naps' }))).toEqual(['tea'])
+  })
 
-  const hidden = act(answered, mo, { type: 'hide', what: 'line', targetId: 'green' })
-  expect(askedOfEach(hidden)).toEqual(['tea', 'tea', 'tea'])
+  it('keeps a topic whose answer was begun, even if someone else has answered', () => {
+    expect(pile(close(answerTea(onNaps(), bo, 'Green')), false, ['tea'])).toEqual(['tea'])
+  })
+
+  it('has one field, before the viewer’s own takeaway, for a day and for those who took part', () => {
+    const attended = act(onNaps(), site, { type: 'attend', participantId: 'ana', occasion: 'meeting' })
+    const words = (who: 'ana' | null, now: number) =>
+      wordsOf(drawn(close(attended), who, createElement(ClosingRound, { wasHeld: true }), now))
+
+    expect(words('ana', end)).toMatch(/^Tea Naps What should we remember\? [^?]* What’s your takeaway\?/)
+    expect(words('ana', end + minutes(25 * 60))).not.toContain(question)
+    expect(words(null, end)).not.toContain(question)
+  })
 })
 
-it.each([{}, { chathamHouse: true }, { notesHidden: true }])('asks all alike, but no visitor, with %o', (settings) => {
-  const board = onNaps(teaWith(settings))
-  expect(askedOfEach(board)).toEqual(['tea', 'tea', 'tea'])
-  expect(asked(board, end, null)).toBeUndefined()
-})
+it('sends an answer again if the board closed while it was on its way, and only then', async () => {
+  async function sentTypes(boardOnArrival: Board): Promise<string[]> {
+    const store = storeOf('ana', onNaps())
+    const types: string[] = []
+    const run = async ({ type }: { type: string }) => {
+      types.push(type)
+      store.applySnapshot(viewBoard(boardOnArrival, 'participant'))
+      return { ok: false, refusal: { code: 'refused', message: 'No' } } as const
+    }
 
-it('asks only at the topic’s table', () => {
-  const split = act(withTopics(), mo, { type: 'set-tables', count: 2 })
-  const finished = act(discussingTea(split), mo, { type: 'finish-topic' }, end)
+    await sendAnswer({ run, store }, { topicId: 'tea', text: 'Green' }, 'answer')
+    return types
+  }
 
-  expect(asked(finished)).toBeUndefined()
-  expect(asked(act(finished, ana, { type: 'sit', table: 1 }))).toBe('tea')
-  expect(asked(act(finished, ana, { type: 'sit', table: 2 }))).toBeUndefined()
-})
-
-it('shows above the notes and in the bar', () => {
-  const parts = createElement('div', null, createElement(CurrentTopicNotes), createElement(DiscussionBar))
-  const words = (now: number) => wordsOf(drawn(onNaps(), 'ana', parts, now))
-
-  expect(words(end)).toMatch(/What should we remember\? One sentence on “Tea”.* Add takeaway/)
-  expect(words(end + minutes(1))).not.toMatch(/remember|takeaway/)
+  expect(await sentTypes(close(onNaps()))).toEqual(['add-line', 'add-topic-takeaway'])
+  expect(await sentTypes(onNaps())).toEqual(['add-line'])
 })

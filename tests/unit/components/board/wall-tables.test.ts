@@ -66,13 +66,11 @@ it('keeps the topics while people vote, and asks them to choose a table', async 
   expect(await wall(room.voting(room.collecting()))).not.toContain('your table')
 })
 
-it('shows one table with its topic, takeaways and QR code, and its own queue', async () => {
-  const shown = await wall(room.noted(threeTables, ['Rehearse it', 'It does not']), 2)
+it('shows one table with its topic and QR code, and its own queue', async () => {
+  const shown = await wall(threeTables, 2)
   expect(wordsOf(shown)).toMatch(/^Table 2 May/)
   expect(wordsOf(shown)).toContain(`To discuss 6 ${queueOnPhones(threeTables, 2).slice(0, 3).join(' ')}`)
-  expect(wordsOf(shown)).toContain(
-    `Discussing ${roomTopics[1]} 5:00 of 5 minutes Discussed 0 Latest takeaways It does not`,
-  )
+  expect(wordsOf(shown)).toContain(`Discussing ${roomTopics[1]} 5:00 of 5 minutes Discussed 0`)
   expect(shown).toContain('aria-label="QR code of example.org/b/abc?table=2"')
 })
 
@@ -88,10 +86,19 @@ it('names the next topic of an idle table, and says so if it is from another tab
   expect(wordsOf(await wall(few, 2))).toMatch(/To discuss 0 .* Up next One From Table 1/)
 })
 
+it('asks on a table’s wall about that table’s topic, and shows its takeaway', async () => {
+  const finished = room.moderate(threeTables, { type: 'finish-topic', timeboxId: 'box-2' })
+  expect(wordsOf(await wall(finished, 2))).toContain(`Just discussed ${roomTopics[1]} What should we remember?`)
+  for (const table of [undefined, 1, 3]) expect(await wall(finished, table)).not.toContain('remember?')
+
+  const noted = room.noted(finished, ['Rehearse it', 'It does not'])
+  expect(wordsOf(await wall(noted, 2))).toContain(`Just discussed ${roomTopics[1]} It does not Up next`)
+})
+
 it('counts the discussed topics of all tables beside the tiles, and only its own on a table’s wall', async () => {
   const finished = room.moderate(threeTables, { type: 'finish-topic', timeboxId: 'box-2' })
   expect(wordsOf(await wall(finished))).toContain('To discuss 18 Discussing 1 Discussed 1')
-  expect(wordsOf(await wall(finished, 2))).toContain(`Discussed 1 ${roomTopics[1]}`)
+  expect(wordsOf(await wall(finished, 2))).toContain('Discussed 1')
   expect(wordsOf(await wall(finished, 1))).toContain('Discussed 0')
 })
 

@@ -222,16 +222,46 @@ it('ends with the discussed topics if the notes are private, but with no hidden 
   expect(wordsOf(wall(room.closed(second, ['Ask early'])))).toContain('on your phone. Queues &lt; 1 min Get the notes')
 })
 
-it('shows the two latest takeaways and decisions, but none that is hidden', () => {
-  const kinds = ['takeaway', 'decision', 'takeaway', 'note', 'takeaway'] as const
+const finishTea = (board = discussingTea()) => act(board, by('mo'), { type: 'finish-topic' })
+const startNaps = (board: Board) => act(board, by('mo'), { type: 'start-topic', topicId: 'naps' })
+const question = 'What should we remember? One sentence, on your phone'
+
+function withNotesOnTea(board: Board): Board {
+  const kinds = ['decision', 'takeaway', 'note', 'takeaway', 'takeaway'] as const
   const noted = kinds.reduce(
-    (board, kind, at) =>
-      act(board, by('bo'), { type: 'add-line', id: `line-${at}`, topicId: 'tea', kind, text: `Sip ${at}` }),
-    discussingTea(),
+    (next, kind, at) =>
+      act(next, by('bo'), { type: 'add-line', id: `line-${at}`, topicId: 'tea', kind, text: `Sip ${at}` }),
+    board,
   )
-  const hidden = act(noted, by('mo'), { type: 'hide', what: 'line', targetId: 'line-4' })
-  expect(wordsOf(wall(hidden))).toMatch(/Latest takeaways Sip 2 Sip 1$/)
-  expect(wall(discussingTea())).not.toContain('Latest takeaways')
+  return act(noted, by('mo'), { type: 'hide', what: 'line', targetId: 'line-1' })
+}
+
+it('asks about the topic that just ended in the middle, and then shows its first visible takeaway', () => {
+  expect(wordsOf(wall(finishTea()))).toMatch(
+    /Just discussed Tea What should .* on your phone Up next Naps Discussed 1$/,
+  )
+  expect(wordsOf(wall(finishTea(), 2, { mode: 'online' }))).toContain('remember? One sentence, on the board')
+  expect(wordsOf(wall(withNotesOnTea(finishTea())))).toContain('Just discussed Tea Sip 3 Up next Naps')
+})
+
+it('shows takeaways under Discussed, where only the latest topic asks', () => {
+  const onNaps = startNaps(finishTea())
+  expect(wordsOf(wall(onNaps))).toContain(`Discussed 1 Tea ${question}`)
+  expect(wordsOf(wall(withNotesOnTea(onNaps)))).toMatch(/Discussed 1 Tea Sip 3$/)
+  expect(wordsOf(wall(finishTea(onNaps)))).toMatch(/Just discussed Naps What should .* Discussed 2 Tea$/)
+  expect(wall(withNotesOnTea(discussingTea()))).not.toContain('Sip')
+})
+
+it('asks only between topics and shows no answer if it may not read the notes', () => {
+  const answered = withNotesOnTea(finishTea(discussingTea(withTopics(aBoard({ notesHidden: true })))))
+  expect(wordsOf(wall(answered))).toContain(`Just discussed Tea ${question}`)
+  expect(wordsOf(wall(startNaps(answered)))).toMatch(/Discussed 1 Tea$/)
+})
+
+it('does not ask about a hidden topic', () => {
+  const hidden = act(withNotesOnTea(finishTea()), by('mo'), { type: 'hide', what: 'topic', targetId: 'tea' })
+  expect(wordsOf(wall(hidden))).toMatch(/Up next Naps Discussed 0$/)
+  expect(wall(hidden)).not.toMatch(/remember|Sip/)
 })
 
 it('ends with the next date and the way to the notes, also on a locked board', () => {
@@ -264,7 +294,7 @@ it('shows To discuss, Discussing and Discussed, with the latest topic on top of 
     room.discussing(room.collecting(['One', 'Rude', 'Three', 'Four', 'Five'])),
   )
   expect(wordsOf(wall(room.moderate(later, { type: 'hide', what: 'topic', targetId: 'topic-1' })))).toMatch(
-    /To discuss 1 Five .* Discussing Four 5:00 of 5 minutes Discussed 2 Three One$/,
+    /To discuss 1 Five .* Discussing Four 5:00 of 5 minutes Discussed 2 Three What should .* phone One$/,
   )
 })
 

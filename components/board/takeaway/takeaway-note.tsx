@@ -1,0 +1,74 @@
+'use client'
+
+import { type ReactNode, type Ref, useEffect, useId } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { VoteByKeyboardHint } from '#components/board/stage/vote-by-keyboard-hint.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { colorSeedOf } from '#components/ui/pale-color.ts'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import type { Id } from '#lib/board/model/state'
+import { isVisibleTakeaway } from '#lib/board/view/takeaways'
+import type { LineView, TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
+import { AnswerForm } from './answer-form.tsx'
+import { useAnswers, useBegunIds } from './answers-context.tsx'
+
+type Props = { topic: TopicView; className?: string; ref?: Ref<HTMLDivElement>; onSaved?: () => void }
+
+/** A topic's sticky note, which asks for its takeaway or shows it. Give it the topic's id as its key. */
+export function TakeawayNote({ topic, className, ref, onSaved }: Props): ReactNode {
+  const answers = useBoard((state) => answersToShowOf(state, topic.id), haveSameItems)
+  const isInUse = useBegunIds().includes(topic.id)
+  const titleId = useId()
+  const asks = isInUse || answers.length === 0
+  useAnnounceQuestion(topic, asks)
+
+  return (
+    <StickyNote
+      ref={ref}
+      seed={colorSeedOf(topic)}
+      className={cx('takeaway-note needs-script', isInUse && 'in-use', className)}
+    >
+      <p id={titleId} dir={directionOf(topic.title)} className="takeaway-note-title">
+        {topic.title}
+      </p>
+      {asks ? (
+        <>
+          <AnswerForm topicId={topic.id} titleId={titleId} isInUse={isInUse} onSaved={onSaved} />
+          <VoteByKeyboardHint />
+        </>
+      ) : (
+        answers.map(({ id, text }) => (
+          <p key={id} dir={directionOf(text)} className="takeaway-note-answer">
+            {text}
+          </p>
+        ))
+      )}
+    </StickyNote>
+  )
+}
+
+/** The first takeaway, and the viewer's own if someone else was faster. */
+function answersToShowOf({ index, me }: BoardState, topicId: Id): LineView[] {
+  const all = index.linesOf.get(topicId)?.filter(isVisibleTakeaway) ?? []
+  const own = me && all.find(({ authorId }) => authorId === me.id)
+  return all.filter((line, at) => at === 0 || line === own)
+}
+
+/** Screen readers hear each topic's question once. */
+function useAnnounceQuestion({ id, title }: TopicView, asks: boolean): void {
+  const { store } = useBoardLive()
+  const { announcedIds } = useAnswers()
+
+  useEffect(() => {
+    if (!asks || announcedIds.has(id)) return
+
+    announcedIds.add(id)
+    const about = t('One sentence on “{title}”', { title: bidiIsolate(title) })
+    store.announce(`${t('What should we remember?')} ${about}`, 'question')
+  }, [asks, id, title, announcedIds, store])
+}
