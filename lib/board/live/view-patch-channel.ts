@@ -42,6 +42,7 @@ export class Channel {
     const bytes = encodeResumableFrame('patch', patch, next.version, this.kind)
 
     this.#dropPatchesAbout(redactedIdsOf(this.#view, next))
+    if (losesTableName(this.#view, next)) this.#patches = []
     this.#patches.push({ from: this.version, about: changedIdsOf(patch), bytes })
     if (this.#patches.length > maxBufferedPatches) this.#patches.shift()
 
@@ -80,6 +81,10 @@ function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
   return new Set(
     LISTS.flatMap((list) => [...(patch[list]?.put ?? []), ...(patch[list]?.edit ?? [])].map(({ id }) => id)),
   )
+}
+
+function losesTableName({ tableNames: before = [] }: BoardView, { tableNames: after = [] }: BoardView): boolean {
+  return before.some((name) => name !== '' && !after.includes(name))
 }
 
 const textFields = ['title', 'details', 'text', 'name']

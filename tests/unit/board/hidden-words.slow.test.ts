@@ -90,6 +90,17 @@ describe('removed texts', () => {
     expect(missedBy(channel, told.version)).toContain('Kept')
   })
 
+  it('include a table’s name: once it is changed, the earlier one is not sent', () => {
+    const split = act(withTopics(), mo, { type: 'set-tables', count: 2 })
+    const named = act(split, mo, { type: 'name-table', table: 2, name: 'Garden' })
+    const channel = new Channel('public', split)
+    for (const board of [named, act(named, mo, { type: 'name-table', table: 2, name: 'Online' })])
+      channel.advance(board)
+
+    expect(missedBy(channel, split.version)).toBeNull()
+    expect(missedBy(channel, named.version)).toContain('Online')
+  })
+
   it('include votes: once they are hidden, earlier counts are not sent', () => {
     const channel = new Channel('public', withTopics())
     const voted = act(withTopics(), ana, { type: 'vote', topicId: 'naps' })
