@@ -24,7 +24,7 @@ async function discardAutosave(text: TextRef, values: FormValues): Promise<Resul
   return own.ok ? clearAutosaves(await currentActor(), text, own.value) : own
 }
 
-function redirectToEditor(path: string, done: string): never {
+export function redirectToEditor(path: string, done: string): never {
   // Without a refresh, the browser's Back button would show the page with the unsaved text again.
   refresh()
   // The timestamp makes the URL new each time, so that the page resets the form.

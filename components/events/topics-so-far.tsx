@@ -55,6 +55,8 @@ export function TopicsSoFar({
   const hasStickyNotes = topics.length + earlier.length + ideas.length > 0
   if (live && !hasStickyNotes && secret === 0) return null
 
+  // A board that was left open still takes topics, but the page of a past event asks for none.
+  const linkedBoard = board && over ? { ...board, proposing: false, voting: false } : board
   const awaitsFirstTopic = takesTopics && topics.length + secret === 0
   const remarks = [
     topics.length > most
@@ -70,7 +72,7 @@ export function TopicsSoFar({
         <TopicStickyNotes slug={slug} isOver={over} topics={topics.slice(0, most)} waiting={earlier} ideas={ideas} />
       ) : null}
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
-        {live ? null : <BoardLink slug={slug} board={board} variant="secondary" />}
+        {live ? null : <BoardLink slug={slug} board={linkedBoard} variant="secondary" />}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
       </p>
     </Section>

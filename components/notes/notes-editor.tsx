@@ -15,6 +15,7 @@ import { paths } from '#lib/paths'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 import { t } from '#lib/translation/t'
 import { NotesForm } from './notes-form.tsx'
+import { OpenBoardEmptyState, OpenBoardNotice } from './open-board.tsx'
 
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
 export function NotesWorkspace({
@@ -24,6 +25,7 @@ export function NotesWorkspace({
   record = null,
   write,
   begin,
+  closeBoard,
   thanks = null,
   isOver = true,
 }: {
@@ -34,34 +36,42 @@ export function NotesWorkspace({
   record?: BoardPrivacyInfo | null
   write: TextFormAction
   begin: FormAction
+  closeBoard: FormAction
   thanks?: PendingThanks | null
   /** Whether the event has ended. The notes are not emailed before that. */
   isOver?: boolean
 }): ReactNode {
   const { event, notes, board, missing, mayPublish } = loaded
+  if (!notes && loaded.waitsForBoard) return <OpenBoardEmptyState loaded={loaded} closeBoard={closeBoard} />
   if (!notes) return <NotesNotStarted loaded={loaded} begin={begin} />
   if (!mayPublish && notes.status === 'published') return <PublishedNotice unsaved={history.resumed?.markdown} />
+
   return (
-    <NotesForm
-      {...{ who, notes, board, missing, history, record, mayPublish }}
-      action={write}
-      eventId={event.id}
-      came={loaded.came}
-    >
-      {thanks && mayPublish ? (
-        <NotesRecipientsHint {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
+    <>
+      {board === 'running' && notes.status === 'draft' ? (
+        <OpenBoardNotice loaded={loaded} closeBoard={closeBoard} />
       ) : null}
-      {board === 'closed' ? (
-        <p className="text-muted">
-          {tRich(
-            'Emails about the next event can list left-over topics. To keep one out, <link>drop it on the board</link>.',
-            {
-              link: <a href={paths.board(event.slug)} className="text-link" />,
-            },
-          )}
-        </p>
-      ) : null}
-    </NotesForm>
+      <NotesForm
+        {...{ who, notes, board, missing, history, record, mayPublish }}
+        action={write}
+        eventId={event.id}
+        came={loaded.came}
+      >
+        {thanks && mayPublish ? (
+          <NotesRecipientsHint {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
+        ) : null}
+        {board === 'closed' ? (
+          <p className="text-muted">
+            {tRich(
+              'Emails about the next event can list left-over topics. To keep one out, <link>drop it on the board</link>.',
+              {
+                link: <a href={paths.board(event.slug)} className="text-link" />,
+              },
+            )}
+          </p>
+        ) : null}
+      </NotesForm>
+    </>
   )
 }
 

@@ -10,7 +10,6 @@ import { VersionList } from '#components/editor/saved-version-list.tsx'
 import { type RenderText, TextPreview } from '#components/editor/text-preview.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
-import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/rules-text-versions'
@@ -87,11 +86,6 @@ export function NotesForm({
           draft={{ who, name: draftName }}
           saveIntent={saveIntentOf(isPublished)}
         />
-        {board === 'running' && !isPublished ? (
-          <Notice silent title={t('The board is still open.')}>
-            {t('Once it closes, you’ll find its topics and notes here.')}
-          </Notice>
-        ) : null}
         {missing.length > 0 ? <MissingBoardItems items={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
           <MarkdownEditor

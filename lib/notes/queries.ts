@@ -11,7 +11,7 @@ import { isPublicEvent } from '#lib/events/rules-status'
 import { isId } from '#lib/ids'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { pictureIdOf } from '#lib/markdown/links'
-import { checkMayStartNotes } from '#lib/notes/text/rules'
+import { checkMayStartNotes, waitsForBoard } from '#lib/notes/text/rules'
 import { missingBoardItems } from '#lib/notes/text/rules-missing-board-items'
 import { listTopicHeadings } from '#lib/notes/topics/store-read'
 import { withHeadingAnchors } from '#lib/notes/topics/view'
@@ -102,6 +102,8 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     hiddenWords,
     missing: notes && onBoard ? missingBoardItems(notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
+    waitsForBoard: waitsForBoard(start),
+    mayCloseBoard: waitsForBoard(start) && mayEditNotes(actor, meeting),
   })
 }
 

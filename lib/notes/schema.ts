@@ -45,6 +45,7 @@ export const notesIntent = z.enum(['draft', 'save', 'publish', 'unpublish']).cat
 
 export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),
+  z.object({ action: z.literal('close-board') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),
   z.object({ action: z.literal('unpublish') }),
 ])

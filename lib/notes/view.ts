@@ -72,6 +72,10 @@ export type NotesForEditor = {
   missing: MissingItem[]
   /** Why notes cannot be started now; null if they can. */
   notYet: string | null
+  /** The event has started, and its board is still running. */
+  waitsForBoard: boolean
+  /** The notes wait for the board, and the viewer may close it. Note-takers may not. */
+  mayCloseBoard: boolean
 }
 
 export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[]): string[] {

@@ -7,6 +7,7 @@ import { isClosed, meetingOf, recordMeetings } from '#tests/season/meetings'
 import { agreement } from '#tests/season/oracles/agreement'
 import { invitations } from '#tests/season/oracles/invitations'
 import { kept } from '#tests/season/oracles/kept'
+import { leftOpen } from '#tests/season/oracles/left-open'
 import { offered } from '#tests/season/oracles/offered'
 import { onePerson } from '#tests/season/oracles/one-person'
 import { presence } from '#tests/season/oracles/presence'
@@ -49,6 +50,7 @@ const oracles: Oracle[] = [
   presence,
   offered,
   kept,
+  leftOpen,
 ]
 
 /**

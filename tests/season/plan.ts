@@ -5,6 +5,7 @@ import * as board from '#tests/season/steps-board'
 import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
 import * as invitations from '#tests/season/steps-invitations'
+import * as leftOpen from '#tests/season/steps-left-open'
 import * as library from '#tests/season/steps-library'
 import * as links from '#tests/season/steps-links'
 import * as meetings from '#tests/season/steps-meetings'
@@ -155,7 +156,7 @@ const closedMeeting = inOrder(
 )
 
 const unclosedMeeting = inOrder(
-  time.meetingEnds,
+  time.meetingJustEnds,
   board.strangerJoins,
   board.anyOpenStep,
   maybe(inOrder(board.takeOver, board.actingSetsPrivacy)),
@@ -215,6 +216,23 @@ const fullRoom = inOrder(
   guests.giveUpSeat,
 )
 
+const forgottenBoard = inOrder(
+  time.startWorker,
+  time.meetingStarts,
+  atLatest(
+    inOrder(
+      board.propose,
+      board.propose,
+      board.discuss,
+      board.note,
+      leftOpen.forget,
+      board.anyClosedStep,
+      fc.oneof(board.reopen, board.undo),
+      fc.oneof(leftOpen.forget, leftOpen.closeForNotes),
+    ),
+  ),
+)
+
 /** How the series begins, and what happens then. */
 export type Plan = { settings: { repeat: string }; titles: { series: string; single: string }; steps: Step[] }
 
@@ -245,6 +263,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     atLatest(inOrder(library.addLinkFromNotes, library.tidyLibrary)),
     membersOnly.closeForAMoment,
     fullRoom,
+    forgottenBoard,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

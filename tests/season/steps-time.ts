@@ -14,12 +14,13 @@ async function catchUp(world: World): Promise<void> {
   await workers['extend-series']({}, attempt)
   await settle(world)
   await workers['remind-guests']({}, attempt)
+  await workers['close-forgotten-boards']({}, attempt)
   await workers['clean-up']({}, attempt)
   world.remindedAt = world.time
 }
 
 /** Lets time pass. A running worker does each job at its time. */
-async function waitUntil(world: World, end: number): Promise<void> {
+export async function waitUntil(world: World, end: number): Promise<void> {
   while (world.workerRuns) {
     const [job] = await db().$queryRaw<
       { at: Date | null }[]
@@ -51,14 +52,20 @@ export const meetingStarts = step('The next published event has started', {}, as
   return event && !hasStarted(event) ? ok(await waitUntil(world, event.startsAt.getTime() + 4 * 60_000)) : null
 })
 
-export const meetingEnds = step(
-  'The planned end of EVENT passes',
-  { hours: fc.constantFrom(1, 3, 30) },
-  async ({ world, event }, { hours }) => {
-    const end = event.endsAt.getTime() + hours * hour
-    return hasStarted(event) && end > world.time ? ok(await waitUntil(world, end)) : null
-  },
-)
+const passEnd = (...hoursLater: number[]) =>
+  step(
+    'The planned end of EVENT passes',
+    { hours: fc.constantFrom(...hoursLater) },
+    async ({ world, event }, { hours }) => {
+      const end = event.endsAt.getTime() + hours * hour
+      return hasStarted(event) && end > world.time ? ok(await waitUntil(world, end)) : null
+    },
+  )
+
+export const meetingEnds = passEnd(1, 3, 30)
+
+/** Too soon for a board that is left open to close by itself. */
+export const meetingJustEnds = passEnd(1, 2, 2.5)
 
 export const wait = step('Time passes', { hours: fc.constantFrom(1, 5, 50) }, async ({ world }, { hours }) =>
   ok(await waitUntil(world, world.time + hours * hour)),

@@ -54,6 +54,8 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
       return byYou ? t('You started the discussion') : t('{name} started the discussion', { name })
     case 'phase-closed':
       return byYou ? t('You started the closing round') : t('{name} started the closing round', { name })
+    case 'auto-closed':
+      return t('The board closed by itself')
     case 'reopen':
       return byYou ? t('You reopened the board') : t('{name} reopened the board', { name })
     case 'start-clock':

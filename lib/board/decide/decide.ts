@@ -38,6 +38,7 @@ import {
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
 import { markAttended } from './attendance.ts'
 import { buildSituationForRuleChecks } from './build-rule-inputs.ts'
+import { closeLeftOpenBoard } from './close-left-open.ts'
 import {
   decideTimebox,
   decideTimerCommand,
@@ -208,6 +209,9 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return decideEndActingModerator(board, command, at)
     case 'meeting-started':
       return ok(hideEarlyVoteCounts(board, at))
+    case 'auto-close':
+    case 'close-for-notes':
+      return closeLeftOpenBoard(board, command, setPhase(board, 'closed', at), at)
     case 'clear-attendance':
       return command.participantId
         ? ok([{ type: 'attendance-taken-back', participantId: command.participantId, at }])

@@ -102,6 +102,7 @@ export type ActKind =
   | 'shorten-timebox'
   | `vote-${'continued' | 'moved-on'}`
   | 'moderator-back'
+  | 'auto-closed'
 
 function logEntryKindOf(command: Logged, before: Board, after: Board): ActKind {
   switch (command.type) {

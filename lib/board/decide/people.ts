@@ -34,6 +34,8 @@ export type SystemCommand =
   | { type: 'let-go'; id: Id; topicId: Id; participantId: Id }
   | { type: 'import-topic'; id: Id; title: string; details: string; interest: number }
   | { type: 'set-privacy'; id: Id; settings: Partial<Privacy> }
+  | { type: 'auto-close'; id: Id }
+  | { type: 'close-for-notes'; id: Id; participantId: Id | null }
 
 /** The types of the site's commands, to tell them from those of participants. */
 export const SYSTEM_COMMANDS = {
@@ -49,6 +51,7 @@ export const SYSTEM_COMMANDS = {
     rename: true,
   },
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true, 'clear-attendance': true },
+  ...{ 'auto-close': true, 'close-for-notes': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
 /** Adds a participant to the board. `welcome` has the facts that decide whether they may join a restricted board. */

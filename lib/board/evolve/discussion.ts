@@ -68,7 +68,8 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
     }
     case 'topic-finished': {
       const { topicId, discussedOrder } = event
-      const over = withTopic(endTimebox(board, current, at), topicId, {
+      const overtimeMs = event.noOvertime ? 0 : MAX_OVERTIME_MS
+      const over = withTopic(endTimebox(board, current, at, overtimeMs), topicId, {
         status: 'discussed',
         discussedOrder,
         discussedAt: at,
@@ -136,17 +137,22 @@ function closeThumbVote(board: Board, roundId: Id, at: Instant, result: Partial<
 const MAX_OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */
-function endTimebox(board: Board, current: Current, at: Instant): Board {
+function endTimebox(board: Board, current: Current, at: Instant, overtimeMs = MAX_OVERTIME_MS): Board {
   const { topicId, timebox, clockStartedAt, roundId } = current
   const closed = roundId ? closeThumbVote(board, roundId, at, { actsAt: null }) : board
-  return addSpentTime(closed, { topicId, timebox, clockStartedAt }, at)
+  return addSpentTime(closed, { topicId, timebox, clockStartedAt }, at, overtimeMs)
 }
 
-function addSpentTime(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Board {
+function addSpentTime(
+  board: Board,
+  current: Omit<Current, 'roundId'>,
+  at: Instant,
+  overtimeMs = MAX_OVERTIME_MS,
+): Board {
   const { topicId, timebox, clockStartedAt } = current
   const topic = board.topics.get(topicId)
   if (!topic || clockStartedAt === null) return board
-  const until = Math.min(at, (timebox.endsAt ?? at) + MAX_OVERTIME_MS)
+  const until = Math.min(at, (timebox.endsAt ?? at) + overtimeMs)
   return withTopic(board, topicId, { spentMs: topic.spentMs + Math.max(0, until - clockStartedAt) })
 }
 

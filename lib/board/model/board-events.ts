@@ -82,7 +82,8 @@ type TableEvent = { table?: number } & (
   | { type: 'outcome-held'; roundId: Id }
   | { type: 'thumb-raised'; roundId: Id; participantId: Id; value: ThumbValue }
   | { type: 'topic-continued'; topicId: Id; timebox: Timebox }
-  | { type: 'topic-finished'; topicId: Id; discussedOrder: number }
+  /** With `noOvertime`, the time after the timebox's end doesn't count as discussion. */
+  | { type: 'topic-finished'; topicId: Id; discussedOrder: number; noOvertime?: true }
   | { type: 'floor-given'; participantId: Id | null }
 )
 

@@ -135,7 +135,9 @@ export type PersonView = z.infer<typeof person>
 const act = z.strictObject({
   id,
   kind: z.string().describe('What was done. Expect new kinds.'),
-  by: id.nullable().describe('The participant who did it. Null if a vote decided, or if this viewer may not know.'),
+  by: id
+    .nullable()
+    .describe('The participant who did it. Null if a vote or the site did, or if this viewer may not know.'),
   target: id.nullable().describe('The topic, note or participant that it affected, if this viewer may know.'),
   at: instant,
   table: count.exactOptional().describe('In a split room: the table that it affected.'),

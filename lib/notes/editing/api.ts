@@ -39,7 +39,7 @@ export const changeNotes = operation({
   tag: 'organizing',
   access: 'moderators-and-note-takers',
   summary:
-    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
+    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
   byToken: true,
   params: eventParams,
   body: notesActionBody,
@@ -50,7 +50,7 @@ export const changeNotes = operation({
   ],
   answers: { 200: z.null() },
   refusals: {
-    403: ['not-your-notes', 'organizers-only', 'already-published'],
+    403: ['not-your-notes', 'organizers-only', 'already-published', 'not-moderator'],
     404: ['no-such-event', 'no-notes'],
     409: ['edited-meanwhile', 'not-published', 'event-cancelled', 'meeting-ahead', 'board-running'],
     422: ['notes-empty', 'no-such-picture', 'text-too-long', 'text-too-nested'],

@@ -235,6 +235,11 @@ export function checkMayStartNotes(
   return ok(null)
 }
 
+/** Whether the answer of `checkMayStartNotes` is that only the open board is in the way. */
+export function waitsForBoard(start: Result<null>): boolean {
+  return !start.ok && start.failure.code === 'board-running'
+}
+
 export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
 
 /**

@@ -1,4 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
 import { BOARD_LIMITS, boardSizeOf, participantLimitsOf } from '#lib/board/rules/limits'
 import type { LogLine } from '#tests/faults/history'
@@ -19,16 +20,24 @@ export function limitsHold(start: Board, log: readonly LogLine[], turned: readon
   const forgotten = new Set<Id>()
   for (const { events, at, version, type } of log) {
     board = applyEvents(board, events.map(withEmptyTexts), at)
-    for (const event of events) if (event.type === 'participant-forgotten') forgotten.add(event.participantId)
+    for (const id of leftWithVotes(events, board)) forgotten.add(id)
     const found = [...limitsOf(board, forgotten), ...turned.flatMap((both) => overspent(board, both))]
     breaches.push(...found.map((what) => `after ${type} at version ${version}: ${what}`))
   }
   return breaches
 }
 
+/** Who leaves by these events but keeps their votes: deleted accounts, and guests who are merged once the result is final. */
+export function leftWithVotes(events: readonly LoggedEvent[], { stage }: Board): Id[] {
+  return events.flatMap((event) => {
+    if (event.type === 'participant-forgotten') return [event.participantId]
+    return event.type === 'guest-merged' && stage === 'closed' ? [event.guestId] : []
+  })
+}
+
 /**
  * The violated limits of a board.
- * @param forgotten - people who deleted their account but left their votes; the log has no names to recognize them by
+ * @param forgotten - all who `leftWithVotes`; the log has no names to recognize them by
  */
 export function limitsOf(board: Board, forgotten: ReadonlySet<Id>): string[] {
   return [...ballotsOf(board), ...leftBy(board, forgotten), ...paperOf(board), ...holdingsOf(board)]

@@ -8,6 +8,7 @@ import { db } from '#lib/db/client'
 import type { EditableEvent } from '#lib/events/edit/view'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
@@ -209,6 +210,17 @@ it('begins, saves, publishes and unpublishes the notes', async () => {
   expect(await ask(notes.POST, which, { action: 'save', ...text })).toBe('edited-meanwhile')
   expect(await ask(notes.POST, which, { action: 'unpublish' })).toBeNull()
   expect(await ask(notes.POST, which, { action: 'unpublish' })).toBe('not-published')
+})
+
+it('closes the board that the notes wait for', async () => {
+  const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
+  const which = { eventId: past.id }
+  await createBoardIfMissing(db(), past.id, true)
+  await db().board.update({ where: { id: past.id }, data: { stage: 'running', phase: 'discussing' } })
+
+  expect(await ask(notes.POST, which, { action: 'begin' })).toBe('board-running')
+  expect(await ask(notes.POST, which, { action: 'close-board' })).toBeNull()
+  expect(await ask(notes.GET, which)).toMatchObject({ notes: { status: 'draft' } })
 })
 
 it('saves notes of the greatest length in any script', async () => {

@@ -206,6 +206,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id }, moderatorId }) => ({ id, personId: moderatorId }),
   },
   'organize/events/[id]/notes/actions.ts begin': { cells: ownModerator, send: ({ past: { id } }) => ({ eventId: id }) },
+  'organize/events/[id]/notes/actions.ts closeBoard': {
+    cells: ownModerator.replaceAll('not-your-notes', 'not-moderator'),
+    send: ({ past: { id } }) => ({ eventId: id }),
+  },
   'organize/events/[id]/notes/actions.ts writeNotes': {
     cells: ownModerator,
     send: ({ event: { id } }) => ({ eventId: id, revision: '0', markdown: 'Words.', intent: 'save' }),

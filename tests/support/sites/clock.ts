@@ -40,8 +40,9 @@ export class Clock {
     this.#aheadMs = +moment - Date.now()
     await Promise.all(this.#browsers.map(({ clock }) => clock.setSystemTime(moment)))
 
-    // The schedule would run this within five minutes.
+    // The schedule would run these within five minutes.
     await this.#site.rows(`SELECT graphile_worker.add_job('remind-guests')`)
+    await this.#site.rows(`SELECT graphile_worker.add_job('close-forgotten-boards')`)
   }
 
   /** Skips ahead while the site runs and pages stay open. */

@@ -15,7 +15,7 @@ const OFTEN: Partial<Record<CommandDraft['type'], number>> = {
   ...{ propose: 3, vote: 4, 'start-topic': 3, thumb: 2, 'add-line': 2, 'set-phase': 2, 'change-settings': 2 },
   ...{ 'start-clock': 2, 'stop-clock': 2, 'merge-topics': 2, 'unmerge-topic': 2, 'raise-hand': 2, rate: 3 },
   ...{ 'drop-topic': 2, 'carry-topic': 2, 'carry-in': 2, hide: 3, undo: 4, 'take-over': 3 },
-  ...{ 'readmit-participant': 2, 'make-moderator': 2, 'end-moderator': 2, 'next-topic': 3 },
+  ...{ 'readmit-participant': 2, 'make-moderator': 2, 'end-moderator': 2, 'next-topic': 3, 'hold-outcome': 2 },
   ...{ 'time-up': 2, 'round-up': 2, 'outcome-due': 2, join: 2, 'moderator-back': 2, 'let-go': 2, sit: 3 },
 }
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
+import { type Board, findClosingTakeaway, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
@@ -132,7 +132,7 @@ describe('after any history', () => {
   it('what one table does changes nothing at the others', () => {
     always(({ before, after, command, events }) => {
       const [table] = (events ?? []).flatMap((event) => ('table' in event && event.table) || [])
-      if (!table || command.type === 'sit' || command.type === 'set-phase') return
+      if (!table || ['sit', 'set-phase', 'auto-close', 'close-for-notes'].includes(command.type)) return
       const others = (board: Board) =>
         tableNumbers(board)
           .filter((number) => number !== table)
@@ -201,7 +201,9 @@ describe('after any history', () => {
     })
     always(({ before, after, command }) => {
       if (before.stage !== 'closed' || ['forget', 'undo', 'reopen'].includes(command.type)) return
-      const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest'].includes(command.type)
+      const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest', 'clear-attendance'].includes(
+        command.type,
+      )
       if (!aboutPeople) expect(bare(after)).toEqual(bare(before))
       expect([after.ballots, after.merged]).toEqual([before.ballots, before.merged])
     })
@@ -228,9 +230,11 @@ describe('the browser', () => {
         Math.max(step.now, step.before.lastAt),
       )
       const decided = step.events ? 'accepted' : (decidedCode(step) ?? '')
-      // Only the server knows about hidden votes, and how long no moderator has been connected.
+      // Only the server knows about hidden votes, how long no moderator has been connected, and what an undo restores.
       const serverOnly =
-        FOR_THE_SERVER.has(decided) || (command.type === 'take-over' && decided === 'guests-do-not-moderate')
+        FOR_THE_SERVER.has(decided) ||
+        (command.type === 'take-over' && decided === 'guests-do-not-moderate') ||
+        (command.type === 'undo' && ['not-for-deputies', 'stays-private'].includes(decided))
       expect(verdict.ok ? 'accepted' : verdict.failure.code).toBe(serverOnly ? 'accepted' : decided)
     })
   })
@@ -242,6 +246,8 @@ describe('the browser', () => {
       if (!seen || 'system' in by || !step.events) return
       // If a removed topic has others merged into it, the browser waits for the server to separate them.
       if (step.events.some(({ type }) => type === 'topic-unmerged')) return
+      // A member who also wrote a takeaway as a guest has two, and only the server knows of the earlier one.
+      if (command.type === 'remove-takeaway' && findClosingTakeaway(after, by.id)) return
       const shown = applyPendingCommands(seen.shown, seen.me, [command as BoardCommand], step.now)
       if (shown.view === seen.shown && shown.me === seen.me) {
         expect(AT_ONCE).not.toContain(command.type)

@@ -198,12 +198,14 @@ function chosenFor(
       return { type, id, guestId: person(who), personId: `person-${pick % 5}`, name: word, hidden: pick > 50 }
     case 'clear-attendance':
     case 'meeting-started':
+    case 'auto-close':
       return { type, id }
     case 'change-name':
       return { type, id, name: word }
     case 'attend':
       return { type, id, participantId, occasion: 'meeting' }
     case 'list':
+    case 'close-for-notes':
     case 'hide-name':
     case 'restore-name':
       return { type, id, participantId }

@@ -39,3 +39,15 @@ it('links each sticky note to the board until the event is over', () => {
   ])
   expect(linksIn(createElement(TopicsSoFar, { ...props, past: true }))).toEqual(['/events/may/board'])
 })
+
+it.each([true, false])(
+  'invites no topics or votes once the event is over, with voting %s on its open board',
+  (voting) => {
+    const topics = [{ id: 'a', title: 'Queues', position: 1, mine: false }]
+    const open = { ...board, stage: 'running', voting, topics, secret: 0 } as const
+    const shown = renderToStaticMarkup(createElement(TopicsSoFar, { slug: 'may', board: open, past: true }))
+
+    expect(shown).toContain('See the topics')
+    expect(shown).not.toContain('#propose')
+  },
+)

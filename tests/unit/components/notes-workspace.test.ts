@@ -1,6 +1,6 @@
 import { type ComponentProps, createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
@@ -12,4 +12,50 @@ it('shows a note-taker their unsaved text after an organizer has published the n
   }
   expect(shown({ markdown: 'My write-up' })).toMatch(/<textarea[^>]* readOnly[^>]*>My write-up<\/textarea>/)
   expect(shown(null)).not.toContain('<textarea')
+})
+
+describe('while the board is open', () => {
+  const notYet = 'The board is still open. Close it to get a draft of the notes.'
+  const extras = { photos: [], recordingUrl: null, slidesUrl: null, came: null }
+  const draft = { status: 'draft', markdown: '', revision: 2, extras }
+
+  function shown(change: object): string {
+    const event = { id: 'may', slug: 'may' }
+    const loaded = {
+      event,
+      board: 'running',
+      notes: null,
+      missing: [],
+      came: null,
+      mayPublish: true,
+      notYet,
+      waitsForBoard: true,
+      ...change,
+    }
+    const actions = { write: () => null, begin: () => null, closeBoard: () => null }
+    const props = { loaded, history: { resumed: null, versions: [] }, ...actions }
+    return renderToStaticMarkup(
+      createElement(NotesWorkspace, props as unknown as ComponentProps<typeof NotesWorkspace>),
+    )
+  }
+
+  it.each([
+    ['without notes', null],
+    ['above a draft', draft],
+  ])('has a form that closes it %s', (_where, notes) => {
+    const [firstForm] = shown({ notes, mayCloseBoard: true }).match(/<form.*?<\/form>/s) ?? []
+
+    expect(firstForm).toMatch(/<button type="submit"[^>]*>Close the board/)
+    expect(firstForm).not.toContain('<textarea')
+  })
+
+  it.each([
+    ['without notes', null],
+    ['above a draft', draft],
+  ])('doesn’t ask a note-taker to close it %s', (_where, notes) => {
+    const page = shown({ notes, mayCloseBoard: false })
+
+    expect(page).toContain('Once it closes')
+    expect(page).not.toMatch(/Close (it|the board)/)
+  })
 })

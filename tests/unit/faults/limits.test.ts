@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { type LoggedEvent, withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { newBoard } from '#lib/board/model/state'
-import { limitsHold, limitsOf } from '#tests/faults/checks/limits'
+import { leftWithVotes, limitsHold, limitsOf } from '#tests/faults/checks/limits'
 import { logIsTheTables } from '#tests/faults/checks/replayed'
 import type { LogLine } from '#tests/faults/history'
 import { by, type CommandDraft, command, noon, settings, site } from '#tests/unit/board/boards'
@@ -122,7 +122,7 @@ it('accepts every step of random histories', () => {
     fc.property(aHistory, (history) => {
       const forgotten = new Set<string>()
       for (const { after, events } of play(history).steps) {
-        for (const event of events ?? []) if (event.type === 'participant-forgotten') forgotten.add(event.participantId)
+        for (const id of leftWithVotes(events ?? [], after)) forgotten.add(id)
         expect(limitsOf(after, forgotten)).toEqual([])
       }
     }),

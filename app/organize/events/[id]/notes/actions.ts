@@ -8,6 +8,7 @@ import {
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
+  redirectToEditor,
 } from '#app/organize/editor-action-helpers'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
@@ -20,6 +21,7 @@ import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { uploadPicture } from '#lib/notes/editing/autosave-and-history'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
+import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
 import type { TextRef } from '#lib/notes/editing/rules'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { notesBody, notesIntent } from '#lib/notes/schema'
@@ -100,5 +102,13 @@ export async function begin(_before: FormState, form: FormData): Promise<FormSta
   return runForm(form, eventIdForm, {
     command: (actor, { eventId }) => startNotes(actor, eventId),
     done: ({ eventId }) => redirect(paths.organizeNotes(eventId)),
+  })
+}
+
+/** Closes the event's board, which drafts the notes. */
+export async function closeBoard(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, eventIdForm, {
+    command: (actor, { eventId }) => closeBoardForNotes(actor, eventId),
+    done: ({ eventId }) => redirectToEditor(paths.organizeNotes(eventId), 'closed'),
   })
 }

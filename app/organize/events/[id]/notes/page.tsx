@@ -22,13 +22,14 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { begin, writeNotes } from './actions.ts'
+import { begin, closeBoard, writeNotes } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: notes'), robots: { index: false } })
 
 function confirmationOf(done: unknown, membersOnly: boolean): string | null {
   const confirmations: Record<string, string> = {
     saved: t('Saved.'),
+    closed: t('The board is closed.'),
     discarded: t('Changes discarded.'),
     published: membersOnly
       ? t('Published. All members can read them now.')
@@ -107,6 +108,7 @@ export default async function EditNotesPage({
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
           begin={begin}
+          closeBoard={closeBoard}
           thanks={await getThankYouRecipientCount(actor, id)}
           isOver={isPast(event, new Date())}
         />

@@ -3,6 +3,7 @@ import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { changeNotes, readNotes } from '#lib/notes/editing/api'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
+import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
 import { getNotesForEditor } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
@@ -19,6 +20,7 @@ export const GET = handle(readNotes, async ({ actor, params }) => {
 
 function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
   if (input.action === 'begin') return startNotes(actor, eventId)
+  if (input.action === 'close-board') return closeBoardForNotes(actor, eventId)
   if (input.action === 'unpublish') return unpublishNotes(actor, eventId, null)
   return input.action === 'publish' ? publishNotes(actor, eventId, input) : saveNotes(actor, eventId, input)
 }

@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { EmptyState } from '#components/ui/empty-state.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { NotesForEditor } from '#lib/notes/view'
+import { t } from '#lib/translation/t'
+
+// What the page of the notes shows while the event's board is open.
+
+type Props = { loaded: NotesForEditor; closeBoard: FormAction }
+
+/** In place of the editor, while there are no notes. */
+export function OpenBoardEmptyState({ loaded, closeBoard }: Props): ReactNode {
+  if (!loaded.mayCloseBoard)
+    return (
+      <EmptyState>
+        {t('The board is still open.')} {t('Once it closes, you’ll find its topics and notes here.')}
+      </EmptyState>
+    )
+
+  const button = (
+    <SingleButtonForm action={closeBoard} fields={{ eventId: loaded.event.id }} className="grid gap-4">
+      <SubmitButton>{t('Close the board')}</SubmitButton>
+    </SingleButtonForm>
+  )
+  return <EmptyState action={button}>{t('The board is still open. Close it to get a draft of the notes.')}</EmptyState>
+}
+
+/** Above the editor of a draft. It has a form, so it can't be inside the editor's. */
+export function OpenBoardNotice({ loaded, closeBoard }: Props): ReactNode {
+  return (
+    <Notice silent title={t('The board is still open.')} className="mb-6">
+      {t('Once it closes, you’ll find its topics and notes here.')}
+      {loaded.mayCloseBoard ? (
+        <SingleButtonForm
+          action={closeBoard}
+          fields={{ eventId: loaded.event.id }}
+          className="mt-2 grid justify-items-start gap-3"
+        >
+          <SubmitButton variant="secondary" size="small">
+            {t('Close the board')}
+          </SubmitButton>
+        </SingleButtonForm>
+      ) : null}
+    </Notice>
+  )
+}

@@ -1,0 +1,36 @@
+import { findParticipantByPersonId, type Id } from '#lib/board/model/state'
+import { isDueToAutoClose } from '#lib/board/rules/left-open'
+import { findOpenBoardsOfRecentEvents, readAutoCloseFacts } from '#lib/board/store/left-open'
+import { commandHashOf } from '#lib/board/write/board-change-request'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
+import { db, type Tx, transaction } from '#lib/db/client'
+import { lockEvent } from '#lib/events/store'
+import { newId } from '#lib/ids'
+
+/** The job `close-forgotten-boards`, every few minutes. Idempotent, also with two workers. */
+export async function closeForgottenBoards(): Promise<void> {
+  for (const boardId of await findOpenBoardsOfRecentEvents(db()))
+    await transaction((tx) => closeIfForgotten(tx, boardId))
+}
+
+async function closeIfForgotten(tx: Tx, boardId: Id): Promise<void> {
+  await lockEvent(tx, boardId)
+  await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
+    if (!isDueToAutoClose(batch.board, await readAutoCloseFacts(tx, boardId))) return
+
+    const command = { type: 'auto-close', id: newId() } as const
+    batch.system(command, commandHashOf(command), null)
+  })
+}
+
+/**
+ * Closes a board in a moderator's name, without adding them to it. The caller has locked the event, and checked
+ * permissions. A closed board stays as it is.
+ */
+export async function closeBoardAsModerator(tx: Tx, boardId: Id, personId: Id): Promise<void> {
+  await runCommandsOnLockedBoard(tx, boardId, [], (batch) => {
+    const participantId = findParticipantByPersonId(batch.board, personId)?.id ?? null
+    const command = { type: 'close-for-notes', id: newId(), participantId } as const
+    batch.system(command, commandHashOf(command), participantId)
+  })
+}

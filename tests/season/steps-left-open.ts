@@ -1,0 +1,32 @@
+import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
+import { ok } from '#lib/result'
+import { hasStarted } from '#tests/season/meetings'
+import { settle, userStep } from '#tests/season/step'
+import { waitUntil } from '#tests/season/steps-time'
+import { actorOf } from '#tests/season/users'
+import { hour } from '#tests/support/community/factories'
+
+// A board that no one closes on its page.
+
+export const forget = userStep(
+  'No one closes the board of EVENT, and it closes by itself',
+  ['organizer'],
+  {},
+  async ({ world, event }) => {
+    if (!hasStarted(event) || event.board?.phase !== 'discussing' || !world.workerRuns) return null
+
+    // The first wait ends too early, which the oracle `leftOpen` checks.
+    const due = Math.max(event.endsAt.getTime() + 3 * hour, world.time + hour)
+    await waitUntil(world, due - hour / 4)
+    await settle(world)
+    await waitUntil(world, due + hour / 4)
+    return ok(null)
+  },
+)
+
+export const closeForNotes = userStep(
+  'PERSON closes the board of EVENT on the page of its notes',
+  ['moderator', 'organizer'],
+  {},
+  async ({ user, event }) => (event.board?.stage === 'running' ? closeBoardForNotes(actorOf(user), event.id) : null),
+)
