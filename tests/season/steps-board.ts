@@ -395,7 +395,6 @@ export const anyClosedStep = weighted(
   [1, listenOnBoard],
   [1, strangerJoins],
   [2, takeaway],
-  [2, topicTakeaway],
   [2, takeBack],
   [2, rate],
   [4, hide],
