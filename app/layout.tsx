@@ -86,6 +86,8 @@ export default async function RootLayout({ children }: { children: ReactNode }):
       {...(theme !== 'system' && { 'data-theme': theme })}
     >
       <head>
+        {/* The site has its own dark theme. The extension Dark Reader would turn QR codes black on black. */}
+        <meta name="darkreader-lock" />
         {membersOnly ? null : <FeedLinks />}
         <TimeZoneScript nonce={requireRequestContext().nonce} />
         <FullWidthInputScript nonce={requireRequestContext().nonce} />

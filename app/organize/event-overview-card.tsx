@@ -7,10 +7,12 @@ import { EventStatusLine } from '#components/events/overview/event-status-line.t
 import { OrganizerNextStep } from '#components/events/overview/organizer-next-step.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getAnnouncementState, getInviteeCounts } from '#lib/events/invitations/queries'
 import { getEvent, type ManagedEvent } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
+import { getIsOwnFirstEvent } from '#lib/events/roles/queries'
 import { getJoinOption } from '#lib/events/rsvp/join-option'
 import type { EventPageView } from '#lib/events/view'
 import { currentActor } from '#lib/http/current-request'
@@ -29,13 +31,14 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   const now = new Date()
   const past = event.overAt <= now
   const takesTopics = !past && !event.boardIsClosed && event.status !== 'cancelled'
-  const [view, announcement, invitees, topics, leftOver, ratings] = await Promise.all([
+  const [view, announcement, invitees, topics, leftOver, ratings, isFirst] = await Promise.all([
     loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
     getInviteeCounts(actor, event.id),
     getTopicCount(actor, event.id),
     takesTopics ? getCarryOverTopicTitles(actor, event.id) : [],
     past ? getEventRatings(actor, event.id) : null,
+    takesTopics && getIsOwnFirstEvent(actor, event.id),
   ])
   if (!view) return children
   const join = event.boardIsClosed ? null : await getJoinOption(actor, view)
@@ -88,6 +91,11 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
               {next}
             </InviteSubscribersPrompt>
           )}
+          {isFirst ? (
+            <p className="text-fine text-muted">
+              {t('New to moderating?')} <TextLink href={paths.practiceBoard()}>{t('Practice first')}</TextLink>
+            </p>
+          ) : null}
         </div>
       ) : null}
     </Card>

@@ -26,7 +26,7 @@ import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
 import { useLinkTarget } from '#components/board/topics/use-link-target.ts'
 import { useScrollToAddedTopic } from '#components/board/topics/use-scroll-to-added-topic.ts'
-import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
+import { useAutomaticDoneMark } from '#components/board/voting/use-voting.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import type { Earlier } from '#lib/board/view/topic-origin'
 import { BoardNotices } from './board-notices.tsx'
@@ -143,6 +143,6 @@ function BoardEffects({ idea }: { idea: string }): ReactNode {
   useLinkTarget(idea)
   useConnectionAnnouncements()
   useReturnedVotesAnnouncement()
-  useMarkEarlyVoterDone()
+  useAutomaticDoneMark()
   return null
 }

@@ -6,7 +6,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import type { Joiner } from '#lib/events/meeting-links/api'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 import { callOpensElsewhere } from './call-opens-elsewhere.ts'
 import { rememberCallLink, someoneElseSuffix } from './remembered-call-link.ts'
 
@@ -33,13 +33,19 @@ async function goToBoard(path: string, request?: Promise<void>): Promise<void> {
   if (isFree) location.assign(path)
 }
 
-type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner; isOutsider: boolean }
+type Props = { token: string; event: { id: string; slug: string }; joiner: Joiner; label: string; isOutsider: boolean }
 
 /**
  * The Join button for a guest's personal link to the call. It also joins the board. People pass their link on, so it
  * says whose seat this is, and lets anyone else in without that seat.
  */
-export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName }, isOutsider }: Props): ReactNode {
+export function JoinCallForm({
+  token,
+  event,
+  joiner: { name, signedIn, boardName },
+  label,
+  isOutsider,
+}: Props): ReactNode {
   async function openBoard(): Promise<void> {
     rememberCallLink(event.id, paths.join(token))
     // The form checks an outsider in. They join the board after its sign-in.
@@ -72,7 +78,7 @@ export function JoinCallForm({ token, event, joiner: { name, signedIn, boardName
       ) : null}
       <div className="flex flex-wrap gap-3">
         <form {...opensCall} onSubmit={() => void openBoard()} className="grow-3">
-          <SubmitButton wide>{tIn('online meeting', 'Join')}</SubmitButton>
+          <SubmitButton wide>{label}</SubmitButton>
         </form>
         {signedIn ? null : (
           <form {...opensCall} onSubmit={() => void openBoardAsSomeoneElse()} className="grow">

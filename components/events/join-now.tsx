@@ -5,10 +5,11 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
 import type { JoinOption } from '#lib/events/meeting-links/api'
+import { joinLabelOf } from '#lib/events/meeting-links/view'
 import { isFull } from '#lib/events/seats-and-waitlist/view'
 import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 import { StartsIn } from './countdown.tsx'
 import { EmailMyLinkButton } from './email-my-link-button.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
@@ -59,17 +60,14 @@ function JoinButton({ event, option, boardPath, isOutsider }: Required<Props> & 
     )
   if (option.kind === 'email-link')
     return <EmailMyLinkButton slug={slug} email={option.email} isOutsider={isOutsider} variant="primary" />
+
+  const label = joinLabelOf(event.mode, Boolean(event.pools))
   return (
     <>
       {option.kind === 'call' ? (
-        <JoinCallLink
-          url={option.url}
-          slug={slug}
-          className={buttonClass({ wide: true })}
-          label={tIn('online meeting', 'Join')}
-        />
+        <JoinCallLink url={option.url} slug={slug} className={buttonClass({ wide: true })} label={label} />
       ) : (
-        <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} isOutsider={isOutsider} />
+        <JoinCallForm token={option.token} event={{ id, slug }} joiner={option} label={label} isOutsider={isOutsider} />
       )}
       {option.kind === 'personal-link' && option.details ? <UserText text={option.details} /> : null}
       <p className="text-fine text-muted">

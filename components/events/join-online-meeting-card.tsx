@@ -17,6 +17,7 @@ import { JoinCallForm } from './join-call.tsx'
 type Props = {
   token: string
   link: JoinView
+  joinLabel: string
   now: Date
   failure: Failure | undefined
   isOutsider: boolean
@@ -24,7 +25,15 @@ type Props = {
 }
 
 /** Shows `children` and the button to join the call, or why the guest can't join now. Works without JavaScript. */
-export function JoinOnlineMeetingCard({ token, link, now, failure, isOutsider, children }: Props): ReactNode {
+export function JoinOnlineMeetingCard({
+  token,
+  link,
+  joinLabel,
+  now,
+  failure,
+  isOutsider,
+  children,
+}: Props): ReactNode {
   const { barrier, details, overAt } = link
   // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.
   if (barrier === 'no-address' && details)
@@ -55,7 +64,13 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, isOutsider, c
           <StartsIn ms={Math.max(0, Date.parse(link.startsAt) - +now)} />
         </p>
       )}
-      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} joiner={link} isOutsider={isOutsider} />
+      <JoinCallForm
+        token={token}
+        event={{ id: link.eventId, slug: link.slug }}
+        joiner={link}
+        label={joinLabel}
+        isOutsider={isOutsider}
+      />
       {details ? <UserText text={details} /> : null}
       {isOver ? null : (
         <p className="text-fine text-muted">

@@ -93,7 +93,7 @@ function TopicFactsLine({ facts }: { facts: TopicFacts }): ReactNode {
 
   return (
     <p className="notes-facts fact">
-      {votes && votes.count > 0 && votes.count <= maxDots ? (
+      {votes && votes.count <= maxDots ? (
         <span aria-hidden="true" className="flex">
           <CountDots filled={votes.count} label={votes.text} />
         </span>

@@ -7,16 +7,17 @@ import { privateViewOf, viewerAccessOf } from '#lib/board/live/reader'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import { apiViewKindOf } from '#lib/board/rules/policy'
-import { countPeopleInVoting } from '#lib/board/rules/room'
 import { seatNeedsSignIn } from '#lib/board/rules/seat'
 import {
   findEventByJoinCode,
   readBoard,
   readConnectedParticipantIds,
+  readParticipantsNotInPerson,
   readParticipantsOnCall,
   readQuorumParticipants,
   type StoredBoard,
 } from '#lib/board/store/read'
+import { countPeopleInRoom } from '#lib/board/view/people-in-room'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
@@ -53,7 +54,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
 
   const access = viewerAccessOf(board, { ...claim, who }, over)
   const { kind } = access
-  const room = board.phase === 'voting' ? await readQuorumParticipants(db(), boardId, here) : null
+  const room = board.phase === 'closed' ? null : await readQuorumParticipants(db(), boardId, here)
   const view = viewBoard(board, kind, status === 'cancelled')
 
   // This is from the guest list, which a moderator of only the board may not see.
@@ -61,19 +62,30 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const listedIds = view.people.map(({ id }) => id)
   const onCall = marksCallers ? await readParticipantsOnCall(db(), boardId, listedIds) : null
 
+  // At a hybrid event, who is absent after disconnecting shows who was on the call.
+  const marksAbsent = marksCallers || first.meeting.mode !== 'hybrid'
+  const absent = marksAbsent ? await readAbsent(boardId, listedIds, here) : []
+
   return ok({
     ...view,
     me: privateViewOf(boardId, board, access),
     kind: apiViewKindOf(kind),
     present: here.length,
-    ...(room && { inRoom: countPeopleInVoting(board, new Set(room)) }),
+    ...(room && { inRoom: countPeopleInRoom(board, new Set(room)) }),
     here: kind === 'public' ? [] : here,
     ...(onCall && { onCall }),
+    ...(absent.length > 0 && { absent }),
     now: serverNow(),
     going: who?.going === true,
     checkedIn: who?.checkedIn === true,
     joinCode,
   })
+}
+
+/** Those of `listedIds` who aren't connected. Someone in person has only locked their phone, and is left out. */
+async function readAbsent(boardId: Id, listedIds: readonly Id[], here: readonly Id[]): Promise<Id[]> {
+  const disconnected = [...new Set(listedIds).difference(new Set(here))]
+  return disconnected.length > 0 ? readParticipantsNotInPerson(db(), boardId, disconnected) : []
 }
 
 /** The seat of a browser that isn't signed in. `name` is the guest's. */

@@ -144,7 +144,7 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
   const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n${tableNamesMarkdownOf(topics)}`
   const body = buildNotesDraftMarkdown(
     drafts,
-    { longest: Number.POSITIVE_INFINITY, links: true, left },
+    { longest: Number.POSITIVE_INFINITY, links: true, left, zeroVotes: true },
     closing.map(({ text }) => text),
   )
   return body ? `${head}\n${body}` : head

@@ -80,7 +80,7 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   await moderate({ type: 'set-phase', phase: 'voting' })
   // Pressed without waiting for the new phase: the button must stay where it is.
   await browser.press('Vote for Clock skew')
-  await browser.sees('2 votes left')
+  await browser.sees('1 vote left')
 
   // A vote without a network is saved later.
   network.cut()

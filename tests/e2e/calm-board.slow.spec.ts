@@ -191,6 +191,45 @@ for (const type of ['finish-topic', 'next-topic'])
     expect(commands).toEqual(['add-line'])
   })
 
+/** Where each visible button of the page is. Raise hand goes by its key, since its words change. */
+function buttonBoxes(page: Page): Promise<string[]> {
+  return page.locator('button:visible').evaluateAll((buttons) =>
+    buttons.map((one) => {
+      const { x, y, width, height } = one.getBoundingClientRect()
+      return `${one.dataset.key ?? one.ariaLabel ?? one.textContent}: ${[x, y, width, height].map(Math.round)}`
+    }),
+  )
+}
+
+for (const role of ['moderator', 'guest'] as const)
+  for (const viewport of [laptop, { width: 390, height: 664 }])
+    test(`at ${viewport.width} px, no button of a ${role} moves when a hand goes up`, async ({ page, board }) => {
+      const timeboxId = await board.discuss()
+      await page.setViewportSize(viewport)
+      await board.open(role)
+      await expect(button(page, role === 'moderator' ? 'Next topic' : 'Raise hand')).toBeVisible()
+      await expect.poll(async () => (await board.saved()).me?.id).toBeTruthy()
+      const hand = { topicId: board.topicId, participantId: (await board.saved()).me.id }
+      const nextSpeaker = page.getByRole('button', { name: /^Next speaker/ })
+
+      async function expectNoMove(): Promise<void> {
+        await expect(page.locator('.next-speakers')).toBeHidden()
+        await expect(nextSpeaker).toBeHidden()
+        const before = await buttonBoxes(page)
+
+        await board.moderate({ type: 'raise-hand', ...hand })
+        await expect(page.locator('.next-speakers')).toBeVisible()
+        await expect(nextSpeaker).toHaveCount(role === 'moderator' ? 1 : 0)
+        expect(await buttonBoxes(page)).toEqual(expect.arrayContaining(before))
+        await board.moderate({ type: 'lower-hand', ...hand })
+      }
+
+      await expectNoMove()
+      await board.moderate({ type: 'end-timebox', timeboxId })
+      await expect(page.getByText(/0 of \d voted/)).toBeVisible()
+      await expectNoMove()
+    })
+
 test('keys run nothing after the topic field has disappeared, until Escape', async ({ page, board }) => {
   await board.open('moderator')
   const commands = recordCommands(page)

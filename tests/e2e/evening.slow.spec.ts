@@ -270,10 +270,9 @@ async function voteWithThumbs() {
 
   // Most of the vote's 20 seconds are left.
   await clock.stopAt(tonight('18:25:03'))
-  for (const thumb of [up, down]) {
-    const count = [...tally.thumbs.values()].filter((shown) => shown === thumb).length
-    for (const { device } of openBoards()) await expect(button(device, `${thumb}: ${count}`)).toBeVisible()
-  }
+  const countOf = (thumb: string) => [...tally.thumbs.values()].filter((shown) => shown === thumb).length
+  const counts = [`${countOf(up)} More time`, '0 Either', `${countOf(down)} Move on`]
+  for (const { device } of openBoards()) await expect(device.locator('.thumbs-tally > li')).toHaveText(counts)
   await expectOnOpenBoards('thumbs')
 }
 

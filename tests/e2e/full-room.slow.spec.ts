@@ -148,14 +148,14 @@ for (const [name, viewport] of Object.entries({ laptop, phone }))
       await room.moderate({ type: 'end-timebox', timeboxId })
       await expectInSight(button(page, 'Add 3 min'), button(page, 'Thumb up: more time: 0'), ...main)
       await expectInSight(page.getByText(/0 of \d+ voted/))
-      // More time takes the place of Pause, and ignores presses at first.
+      // More time takes the place of Pause and +1 min, and ignores presses at first.
       const besidePause = (spots: Spot[]) => spots.filter(({ key }) => !['start-or-pause', 'more-time'].includes(key))
       expectNoSwap(besidePause(running), besidePause(await barOf(page)))
       expect(await axeFindings(page)).toEqual([])
 
       await button(page, 'Next topic').click()
       await expect(page.locator('#stage')).not.toHaveText(longest)
-      await expectInSight(page.locator('#stage'), button(page, 'Pause'), ...main)
+      await expectInSight(page.locator('#stage'), button(page, 'Pause'), ...main.slice(1))
       expectNoSwap(running, await barOf(page))
       expect(await page.evaluate(() => scrollY)).toBe(0)
     })
@@ -326,21 +326,21 @@ test.describe('a participant on a phone', () => {
     const { id: participantId } = await room.join(page)
     const { topicId, timeboxId } = await room.discuss()
     await open(page, room.url)
-    // The turn takes room from Add a note.
-    const hand = async () => (await barOf(page)).filter(({ key }) => key === 'hand')
     await expectInSight(button(page, 'Raise hand'))
-    const calm = await hand()
+    const calm = await barOf(page)
     await button(page, 'Raise hand').tap()
     await expectInSight(page.locator('.turn', { hasText: '6 people ahead of you' }))
     await expect(button(page, 'Lower hand')).toHaveAttribute('aria-busy', 'false')
     await room.moderate({ type: 'call-on', topicId, participantId })
     const turn = page.locator('.turn', { hasText: 'Your turn to speak' })
     await expectInSight(turn)
-    expectNoSwap(calm, await hand())
+    expectNoSwap(calm, await barOf(page))
     const speaking = await barOf(page)
 
+    await expect(page.locator('.header-topic')).toBeHidden()
     await page.locator('.topic').last().scrollIntoViewIfNeeded()
     await expectInSight(page.locator('.board-header .time-left'))
+    await expect(page.locator('.header-topic')).toHaveText(longest)
     // How the thumbs take a tap in the frame in which they appear.
     const atFirst = page.waitForFunction(() => {
       const thumb = document.querySelector('.thumb-bar .thumb')

@@ -158,9 +158,16 @@ async function vote() {
   await evening.clock.skipTo(tonight('18:20'))
   await mia.phone.goto(boardPath())
   await untilSaved(mia.phone, () => tap(mia.phone, 'Start voting'))
+  tally.possibleVotes = 1
 
   await ana.send({ type: 'vote', topicId })
-  await tally.expectOnPage(mia, mia.phone, 'here', 'doneVoting')
+  await tally.expectOnPage(mia, mia.phone, 'here', 'doneVoting', 'votesLeft')
+
+  // Lena's phone is locked, but she is still at the table.
+  await press(mia.phone, /4 here/)
+  const away = mia.phone.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Away' })
+  await expect(away).toHaveText([/Ben/, /Noor/])
+  await mia.phone.keyboard.press('Escape')
 }
 
 async function raiseHand() {

@@ -1,5 +1,6 @@
 import { type Browser, expect, type Page } from '@playwright/test'
-import { choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { newId } from '#lib/ids'
+import { chooseInMore, choosePhase, openMore } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { expectDraft } from '#tests/e2e/support/notes-draft'
 import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
@@ -39,6 +40,7 @@ test('an event with timeboxes of seconds, from its creation to a topic on the ne
   await signInByHand(organizer, 'organizer')
   await shortenTimeboxes(organizer)
   const { id, slug } = await publishEvent(organizer, 'Node.js vs. Deno 2.0…')
+  await expect(organizer.locator('head > meta[name=darkreader-lock]')).toBeAttached()
 
   await saveSeat(visitor, slug, 'Who owns the clock?')
   await visitor.getByRole('link', { name: 'Vote on topics' }).click()
@@ -54,12 +56,23 @@ test('an event with timeboxes of seconds, from its creation to a topic on the ne
   await organizer.goto(`/events/${slug}/board`)
   await expect(organizer.locator('.connection.on')).toBeVisible()
   await organizer.getByRole('button', { name: 'Start voting' }).click()
+  await expect(visitor.getByRole('heading', { name: 'Pick your favorites' })).toBeVisible()
   await visitor.getByRole('button', { name: 'Vote for Queues between friends' }).click()
-  await expect(visitor.getByText('2 votes left', { exact: true })).toBeVisible()
+  await expect(visitor.getByText('1 vote left', { exact: true })).toBeVisible()
   await watcher.getByRole('button', { name: 'Vote for Queues between friends' }).click()
   await watcher.getByRole('button', { name: 'Vote for Who owns the clock?' }).click()
+  await expect(organizer.getByText('1 of 3 done')).toBeVisible()
+
+  // A new topic gives Gus a use for his third vote.
+  const extra = { id: newId(), type: 'propose', title: 'One topic too many' }
+  await expect(await organizer.request.post(`/api/boards/${id}/commands`, { data: extra })).toBeOK()
+  await expect(organizer.getByText('0 of 3 done')).toBeVisible()
+  await chooseInMore(organizer, extra.title, /^Park/)
+  await expect(organizer.getByText('1 of 3 done')).toBeVisible()
+
   await watcher.getByRole('button', { name: 'Take back your vote for Who owns the clock?' }).click()
-  await expect(watcher.getByText('2 votes left', { exact: true })).toBeVisible()
+  await expect(watcher.getByText('1 vote left', { exact: true })).toBeVisible()
+  await expect(organizer.getByText('0 of 3 done')).toBeVisible()
 
   await organizer.getByRole('button', { name: 'Start the discussion' }).click()
   const stage = watcher.locator('section.stage')

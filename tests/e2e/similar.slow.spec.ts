@@ -45,7 +45,7 @@ test('a visitor votes for a similar topic instead, and a double click calls only
   await expect(page.getByRole('region', { name: 'Similar topics' })).toBeHidden()
 
   await run(page, { type: 'set-phase', phase: 'voting' })
-  await expect(phone.getByRole('heading', { name: 'Pick your 3 favorites' })).toBeVisible()
+  await expect(phone.getByRole('heading', { name: 'Pick your favorites' })).toBeVisible()
   await phone.getByRole('button', { name: 'Propose', exact: true }).click()
   const field = phone.getByRole('dialog').getByLabel('What should we talk about?')
   const send = phone.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true })
@@ -57,7 +57,7 @@ test('a visitor votes for a similar topic instead, and a double click calls only
   await expect(phone.locator('[aria-live=polite]')).toContainText('1 similar topic.')
   await phone.getByRole('button', { name: `Vote for this instead: ${title}` }).click()
   await expect(phone.getByRole('dialog')).toBeHidden()
-  await expect(phone.getByText('2 votes left', { exact: true })).toBeVisible()
+  await expect(phone.getByText('No votes left', { exact: true })).toBeVisible()
   await expect(phone.getByRole('button', { name: `Take back your vote for ${title}` })).toBeVisible()
 
   await run(page, { type: 'set-phase', phase: 'discussing' })

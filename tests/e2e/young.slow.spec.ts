@@ -88,6 +88,8 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await press(laptop, 'Save draft')
     await press(laptop, 'Publish without a link')
     await expectToRead(laptop, /^Published/)
+    await expect(button(laptop, 'Practice first')).toHaveAttribute('href', paths.practiceBoard())
+    await checkLooks(laptop, 'young 6 event in Organize')
 
     await visitor.goto(paths.home())
     await expectToRead(visitor, 'Hosted by Olga')

@@ -34,7 +34,16 @@ export class Follower {
     ports: readonly number[],
     cookie: () => string,
   ) {
-    const { kind, here: _here, now: _now, going: _going, checkedIn: _checkedIn, joinCode: _code, ...view } = page
+    const {
+      kind,
+      here: _here,
+      absent: _absent,
+      now: _now,
+      going: _going,
+      checkedIn: _checkedIn,
+      joinCode: _code,
+      ...view
+    } = page
     this.store = createBoardStore({ view, me, present, inRoom }, viewer, Date.now)
     this.arrivals.push({ kind: 'snapshot', version: view.version })
     this.#connection = createEventStreamConnection({

@@ -28,8 +28,8 @@ export function DiscussionBar(): ReactNode {
       <BarMiddle />
       {controls && hasTopic ? (
         <>
-          <controls.TimerButtons />
           <controls.NextSpeakerButton />
+          <controls.TimerButtons />
         </>
       ) : null}
       {controls ? null : <ParticipantButtons hasTopic={hasTopic} />}

@@ -3,12 +3,10 @@
 import { Check, ChevronUp, Minus, Pause, Play, Plus, Speech, ThumbsUp, Timer } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
-import type { BoardState } from '#components/board/live/store.ts'
 import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
-import { nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
-import { ActionButton } from '#components/board/parts/command-button.tsx'
+import { moreTimeLabelOf } from '#components/board/live/thumb-vote-texts.ts'
+import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
 import { Dropdown } from '#components/board/parts/dropdown.tsx'
 import { ActionItem } from '#components/board/parts/menu-items.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
@@ -17,8 +15,9 @@ import { Icon } from '#components/ui/icon.tsx'
 import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t, tIn } from '#lib/translation/t'
 
-/** Pause, +1 min and the Timer menu, as one group. */
+/** Pause, +1 min and the Timer menu, as one group. At time's up, More time replaces the first two. */
 export function TimerButtons(): ReactNode {
+  const isOver = useBoard((state) => currentThumbVoteOf(state) !== null)
   const label = (
     <>
       <Icon of={Timer} size={18} />
@@ -28,19 +27,21 @@ export function TimerButtons(): ReactNode {
   )
   return (
     <div className="timer-buttons">
-      <PauseOrMoreTimeButton />
-      <ActionButton
-        action="minute-more"
-        repeatable
-        className="minute-button"
-        aria-label={`${t('+1 min')}: ${t('add one minute')}`}
-      >
-        {t('+1 min')}
-      </ActionButton>
+      <PauseOrMoreTimeButton isOver={isOver} />
+      {isOver ? null : <MinuteButton />}
       <Dropdown side="above" label={label} buttonClassName={cx(buttonClass({ variant: 'secondary' }), 'timer-menu')}>
         <TimerItems />
       </Dropdown>
     </div>
+  )
+}
+
+function MinuteButton(): ReactNode {
+  const label = `${t('+1 min')}: ${t('add one minute')}`
+  return (
+    <ActionButton action="minute-more" repeatable className="minute-button" aria-label={label}>
+      {t('+1 min')}
+    </ActionButton>
   )
 }
 
@@ -63,8 +64,7 @@ function TimerItems(): ReactNode {
   )
 }
 
-function PauseOrMoreTimeButton(): ReactNode {
-  const isOver = useBoard((state) => currentThumbVoteOf(state) !== null)
+function PauseOrMoreTimeButton({ isOver }: { isOver: boolean }): ReactNode {
   const isPaused = useBoard(({ view }) => view.current?.timebox.endsAt === null)
   const moreTime = useBoard(moreTimeLabelOf)
   const action = isOver ? 'more-time' : 'start-or-pause'
@@ -84,26 +84,24 @@ function PauseOrMoreTimeButton(): ReactNode {
   )
 }
 
-function moreTimeLabelOf({ view }: BoardState): string {
-  if (view.settings.realThumbs) return t('More time')
-
-  const seconds = nextExtensionSeconds(view)
-  const duration = seconds % 60 === 0 ? t('{minutes} min', { minutes: seconds / 60 }) : durationText(seconds)
-  return t('Add {duration}', { duration })
-}
-
+/** Keeps the button's place while there is no one to call on, so that nothing moves when a hand goes up. */
 export function NextSpeakerButton(): ReactNode {
   const next = useBoard(({ view, index }) => index.people.get(raisedHandsOf(view)[0]?.id ?? '')?.name)
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? '')?.name)
+  const isNeeded = useActionCommand('next-speaker') !== null
   usePresenceRefresh()
 
   const word = speaker && !next ? t('End turn') : t('Next speaker')
   const name = next ?? speaker
   return (
-    <ActionButton action="next-speaker" className="speaker-button" once aria-label={name && `${word}: ${name}`}>
-      <Icon of={Speech} size={18} />
-      <span className="button-word">{word}</span>
-    </ActionButton>
+    <div className="speaker-place">
+      {isNeeded ? (
+        <ActionButton action="next-speaker" className="speaker-button" once aria-label={name && `${word}: ${name}`}>
+          <Icon of={Speech} size={18} />
+          <span className="button-word">{word}</span>
+        </ActionButton>
+      ) : null}
+    </div>
   )
 }
 

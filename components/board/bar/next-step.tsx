@@ -28,7 +28,7 @@ export function nextStepOf(state: BoardState): Step | null {
   const { phase, topics } = state.view
   if (!isModerator(state)) return topicStepOf(state)
 
-  if (phase === 'collecting' && !nextTopicOf(state)) return { label: t('Invite people'), dialog: { kind: 'share' } }
+  if (phase === 'collecting' && !nextTopicOf(state)) return { label: t('Invite people'), dialog: { kind: 'invite' } }
   if (phase === 'collecting') return { label: t('Start voting'), action: 'phase-voting' }
   if (phase === 'voting') return { label: t('Start the discussion'), action: 'phase-discussing' }
 

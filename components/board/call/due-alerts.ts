@@ -1,6 +1,7 @@
 import { type AlertMoment, findTimerAlertDueBetween } from '#components/board/live/alerts.ts'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { possibleVotesOf } from '#components/board/live/possible-votes.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import type { Instant } from '#lib/board/model/state'
@@ -69,7 +70,7 @@ export function promptOf(state: BoardState, now: Instant, openedAt: Instant): Pr
   const step = waitingPromptOf(state, now)
   if (step) return step
 
-  return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
+  return mayVoteForTopics(state) && possibleVotesOf(state) > 0 && !me?.done ? 'vote' : null
 }
 
 /** The step that the board waits for, if it is the viewer's to take. */

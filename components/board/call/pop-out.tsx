@@ -141,8 +141,8 @@ function PopOutControls(): ReactNode {
         <SpeakingQueuePosition />
         {controls && hasTopic ? (
           <>
-            <controls.TimerButtons />
             <controls.NextSpeakerButton />
+            <controls.TimerButtons />
           </>
         ) : null}
         {controls ? <controls.TopicStepButton /> : <RaiseHandButton variant="primary" />}

@@ -67,7 +67,7 @@ function MeetingItems(): ReactNode {
   const offersTakeOver = useBoard(mayTakeOver)
   return (
     <div className="menu-items">
-      <DialogItem icon={Share} dialog={{ kind: 'share' }}>
+      <DialogItem icon={Share} dialog={{ kind: 'invite' }}>
         {t('Share')}
       </DialogItem>
       {callUrl ? <JoinCallButton url={callUrl} className="menu-item" /> : null}
@@ -135,7 +135,7 @@ function PracticeItems(): ReactNode {
   return (
     <>
       {stage === 'closed' ? (
-        <DialogItem icon={Share} dialog={{ kind: 'share' }}>
+        <DialogItem icon={Share} dialog={{ kind: 'invite' }}>
           {t('Share')}
         </DialogItem>
       ) : null}

@@ -33,7 +33,7 @@ import { ShareSheet } from './share.tsx'
 
 const titles = perLanguage(() => ({
   menu: t('Menu'),
-  share: t('Share'),
+  invite: t('Share'),
   people: t('People on this board'),
   name: t('Change your name'),
   'sign-in': t('Sign in to your seat'),
@@ -73,7 +73,7 @@ export function DialogContent({ dialog, close }: { dialog: DialogRequest; close:
   switch (dialog.kind) {
     case 'menu':
       return <BoardMenu />
-    case 'share':
+    case 'invite':
       return <ShareSheet />
     case 'join':
       return <JoinPrompt close={close} />

@@ -56,7 +56,7 @@ export function ShareSheet(): ReactNode {
     return (
       <>
         <WallRow />
-        <RefusalMessage place="share" />
+        <RefusalMessage place="invite" />
       </>
     )
 
@@ -78,7 +78,7 @@ export function ShareSheet(): ReactNode {
         )}
         {moderator ? <AdmissionItems hasCode={code !== undefined} /> : null}
       </div>
-      <RefusalMessage place="share" />
+      <RefusalMessage place="invite" />
     </>
   )
 }
@@ -87,7 +87,7 @@ type RowProps = { icon: IconNode; title: string; hint: string; children: ReactNo
 
 function ShareRow({ icon, title, hint, children }: RowProps): ReactNode {
   return (
-    <div className="share-row">
+    <div className="invite-links">
       <IconTile of={icon} />
       <div>
         <p className="font-semibold">{title}</p>
@@ -110,7 +110,7 @@ function WallRow(): ReactNode {
   return (
     <ShareRow icon={MonitorUp} title={t('Screen for the call or the projector')} hint={hints.filter(Boolean).join(' ')}>
       {showPracticeWall ? (
-        <Button onClick={() => void showPracticeWall().catch(() => store.refuse('share', openFailedRefusal()))}>
+        <Button onClick={() => void showPracticeWall().catch(() => store.refuse('invite', openFailedRefusal()))}>
           {t('Show the big screen')}
         </Button>
       ) : (
@@ -156,7 +156,7 @@ function AdmissionItems({ hasCode }: { hasCode: boolean }): ReactNode {
   const { run } = useBoardLive()
   const locked = useBoard(({ view }) => view.locked)
   const send = (command: CommandDraft) => (event: MouseEvent) => {
-    if (!isSecondClick(event)) void run(command, 'share')
+    if (!isSecondClick(event)) void run(command, 'invite')
   }
   return (
     <>

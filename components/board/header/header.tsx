@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { BoardMessage } from '#components/board/bar/message.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isModerator, mayReopen } from '#components/board/live/people.ts'
+import { isModerator, mayReopen, peopleHereOf } from '#components/board/live/people.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -27,6 +27,7 @@ import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AlertsButton } from './alerts-button.tsx'
 import { usePhaseName } from './use-phase-name.ts'
+import { useStageTitleIsScrolledAway } from './use-stage-title-is-scrolled-away.ts'
 
 /** Says where we are: the event or its running topic, the phase, the table and who is here. */
 export function BoardHeader(): ReactNode {
@@ -57,7 +58,7 @@ export function BoardHeader(): ReactNode {
         <PeopleButton />
         {isOpen ? <AlertsButton /> : null}
         {isOpen && moderator ? (
-          <button type="button" className="header-button share-button" onClick={() => openDialog({ kind: 'share' })}>
+          <button type="button" className="header-button invite-button" onClick={() => openDialog({ kind: 'invite' })}>
             <Icon of={Share} size={18} />
             <span className="header-word">{t('Share')}</span>
           </button>
@@ -86,10 +87,11 @@ function LogoLink(): ReactNode {
   )
 }
 
-/** Takes the title's place in a narrow window, where the stage scrolls away. Screen readers have the stage. */
+/** Takes the title's place in a narrow window, once the stage has scrolled away. Screen readers have the stage. */
 function RunningTopic(): ReactNode {
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title)
-  if (!title) return null
+  const isScrolledAway = useStageTitleIsScrolledAway()
+  if (!title || !isScrolledAway) return null
 
   return (
     <p aria-hidden="true" dir={directionOf(title)} className="header-topic heading">
@@ -158,7 +160,7 @@ function avatarNamesOf({ view, present, me }: BoardState, away: ReadonlySet<Id>)
 }
 
 function PeopleButton(): ReactNode {
-  const present = useBoard((state) => state.present)
+  const count = useBoard(peopleHereOf)
   const { awayAtPageTime } = useBoardLive()
   const names = useBoard((state) => avatarNamesOf(state, awayAtPageTime), haveSameItems)
   const openDialog = useDialog()
@@ -167,7 +169,7 @@ function PeopleButton(): ReactNode {
       <span className="sr-only">{t('People on this board:')} </span>
       <Avatars names={names} />
       <Icon of={Users} size={18} />
-      <span>{tRich('{count}<wide> here</wide>', { count: present, wide: <span className="wide-word" /> })}</span>
+      <span>{tRich('{count}<wide> here</wide>', { count, wide: <span className="wide-word" /> })}</span>
     </button>
   )
 }

@@ -4,6 +4,7 @@ import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { bidiIsolate } from './labels-and-formatting.ts'
+import { hasTooFewTopics } from './possible-votes.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
 const minAbsenceMs = 20_000
@@ -58,13 +59,15 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
   )
 }
 
-function describeVoteReset(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
+function describeVoteReset(before: SeenView, { acts, voting, settings, topics }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
   const isStillReset = (view: BoardView) => votesWereReset(before.acts, view.acts)
   if (!voting) return { text: t('Votes were reset.'), isStillTrue: isStillReset }
   const { votesEach } = settings
   return {
-    text: t('Votes were reset. You have {count, plural, one {# new vote} other {# new votes}}.', { count: votesEach }),
+    text: hasTooFewTopics({ topics, settings })
+      ? t('Votes were reset.')
+      : t('Votes were reset. You have {count, plural, one {# new vote} other {# new votes}}.', { count: votesEach }),
     isStillTrue: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
   }
 }

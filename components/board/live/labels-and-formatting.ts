@@ -47,28 +47,10 @@ export const phaseNames = perLanguage(
 )
 
 export const thumbChoices = perLanguage(
-  (): readonly { value: ThumbValue; sign: string; word: string; tallyWord: string; accessibleLabel: string }[] => [
-    {
-      value: 'up',
-      sign: '▲',
-      word: t('More time'),
-      tallyWord: tIn('after a number of thumbs', 'more time'),
-      accessibleLabel: t('Thumb up: more time'),
-    },
-    {
-      value: 'sideways',
-      sign: '▬',
-      word: t('Either'),
-      tallyWord: tIn('after a number of thumbs', 'either'),
-      accessibleLabel: t('Thumb sideways: either is fine'),
-    },
-    {
-      value: 'down',
-      sign: '▼',
-      word: t('Move on'),
-      tallyWord: tIn('after a number of thumbs', 'move on'),
-      accessibleLabel: t('Thumb down: move on'),
-    },
+  (): readonly { value: ThumbValue; sign: string; word: string; accessibleLabel: string }[] => [
+    { value: 'up', sign: '▲', word: t('More time'), accessibleLabel: t('Thumb up: more time') },
+    { value: 'sideways', sign: '▬', word: t('Either'), accessibleLabel: t('Thumb sideways: either is fine') },
+    { value: 'down', sign: '▼', word: t('Move on'), accessibleLabel: t('Thumb down: move on') },
   ],
 )
 

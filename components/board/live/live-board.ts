@@ -154,6 +154,7 @@ export function createBoardLive(
     inRoom = store.get().inRoom,
     here,
     onCall,
+    absent,
     now: _now,
     going: _going,
     checkedIn: _checkedIn,
@@ -165,7 +166,7 @@ export function createBoardLive(
       store.applyMe(me)
       const { away, longAway } = store.get()
       store.setPresence({ present, inRoom, away, longAway })
-      store.setHere(here, onCall)
+      store.setHere(here, onCall, absent)
     })
 
     outbox.dropConfirmed(view.version)
@@ -395,10 +396,10 @@ export function createBoardLive(
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
-    /** Refetches who has the board open, and who is on the call. The rest of the answer may be older than the view. */
+    /** Refetches who has the board open, is on the call, or is absent. The rest of the answer may be older than the view. */
     refreshPresence: (): void =>
       void server.read().then(
-        ({ here, onCall }) => store.setHere(here, onCall),
+        ({ here, onCall, absent }) => store.setHere(here, onCall, absent),
         () => undefined,
       ),
     /** Joins a member when they start typing. Joining only on posting would reveal who wrote an anonymous topic. */

@@ -35,6 +35,11 @@ export function mayReopen({ me, view }: BoardState): boolean {
   return view.phase === 'closed' && me?.moderator === true && view.deputyId !== me.id && !view.cancelled
 }
 
+/** The 7 in “7 here”. While people meet in a room, it includes locked phones, as the votes do. */
+export function peopleHereOf({ present, inRoom, underway, meeting }: BoardState): number {
+  return underway && meeting?.mode !== 'online' ? Math.max(present, inRoom) : present
+}
+
 /** How many people are done voting, of those in the room. The room's number can be a few seconds old. */
 export function votingProgressOf({ view, present, inRoom }: Pick<BoardState, 'view' | 'present' | 'inRoom'>): {
   done: number

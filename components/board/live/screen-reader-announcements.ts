@@ -5,6 +5,7 @@ import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 import { votesWereReset } from './changes-while-away.ts'
 import { bidiIsolate, durationText } from './labels-and-formatting.ts'
+import { hasTooFewTopics } from './possible-votes.ts'
 import { nextExtensionSeconds, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = perLanguage(() => ({
@@ -59,11 +60,12 @@ function actingModeratorAnnouncement(
 /** The announcement that votes were reset. Null if they weren't, or if the viewer could see that there were none. */
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
-  return any && votesWereReset(before.acts, after.acts)
-    ? t('Votes were reset. Everyone has {count, plural, one {# new vote} other {# new votes}}.', {
-        count: after.settings.votesEach,
-      })
-    : null
+  if (!any || !votesWereReset(before.acts, after.acts)) return null
+  if (hasTooFewTopics(after)) return t('Votes were reset.')
+
+  return t('Votes were reset. Everyone has {count, plural, one {# new vote} other {# new votes}}.', {
+    count: after.settings.votesEach,
+  })
 }
 
 function phaseAnnouncement(before: BoardView, after: BoardView): string {

@@ -74,12 +74,14 @@ export type BoardState = {
   connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
-  /** How many people voting waits for, as the server last said. Read it with `votingProgressOf`. */
+  /** How many people votes wait for, as the server last said. Read it with `votingProgressOf` or `peopleHereOf`. */
   inRoom: number
   /** The ids of the participants who had the board open at the last presence refresh. Null before the first refresh. */
   here: readonly Id[] | null
   /** Who was on the call at that refresh. Empty unless the viewer may know. */
   onCall: readonly Id[]
+  /** Who had left, or had not come, at that refresh. A locked phone at the table doesn't count. */
+  absent: readonly Id[]
   /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
   away: boolean
   longAway: boolean
@@ -154,6 +156,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     inRoom: first.inRoom ?? 0,
     here: null,
     onCall: [],
+    absent: [],
     away: false,
     longAway: false,
     meeting: first.meeting ?? null,
@@ -323,7 +326,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     },
 
     setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
-    setHere: (here: readonly Id[], onCall: readonly Id[] = []): void => setState({ here, onCall }),
+    setHere: (here: readonly Id[], onCall: readonly Id[] = [], absent: readonly Id[] = []): void =>
+      setState({ here, onCall, absent }),
     setMissed(lines: readonly MissedLine[]): void {
       const missed = filterStillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')

@@ -16,10 +16,9 @@ export function thumbVoteTurnoutText({
   if (thumbs + headCount === 0) return t('No one’s here to vote')
   const missing = votesNeededForQuorum({ thumbs, headCount })
   const total = Math.max(headCount, thumbs)
-  if (missing === 0) return t('{count} of {total} voted', { count: thumbs, total })
-  return open
-    ? t('{count} of {total} voted, {missing} more needed', { count: thumbs, total, missing })
-    : t('{count} of {total} voted, {missing} short', { count: thumbs, total, missing })
+  if (missing === 0 || !open) return t('{count} of {total} voted', { count: thumbs, total })
+
+  return t('{count} of {total} voted, {missing} more needed', { count: thumbs, total, missing })
 }
 
 export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
@@ -62,4 +61,13 @@ export function thumbVoteResultText(
 
 export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
+}
+
+/** The label of the button that gives a topic more time. */
+export function moreTimeLabelOf({ view }: { view: Pick<BoardView, 'current' | 'settings'> }): string {
+  if (view.settings.realThumbs) return t('More time')
+
+  const seconds = nextExtensionSeconds(view)
+  const duration = seconds % 60 === 0 ? t('{minutes} min', { minutes: seconds / 60 }) : durationText(seconds)
+  return t('Add {duration}', { duration })
 }

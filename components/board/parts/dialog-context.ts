@@ -4,7 +4,7 @@ import type { Id } from '#lib/board/model/state'
 
 /** What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks. */
 export type DialogRequest =
-  | { kind: 'menu' | 'share' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
+  | { kind: 'menu' | 'invite' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
   | { kind: 'settings' | 'phase-timer' | 'paper' | 'reset-votes' | 'tables' | 'choose-table' | 'speakers' }
   | { kind: 'close' | 'carry-over' | 'edit-takeaway' }
   | { kind: 'propose' | 'sign-in'; idea?: string }

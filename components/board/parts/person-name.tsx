@@ -58,7 +58,7 @@ export function OnCallBadge({ id, iconOnly = false }: { id: Id; iconOnly?: boole
 /** Shows "You" or "Away" beside a name. Pass `fresh={false}` to omit "Away" where the presence data may be outdated. */
 export function PersonStatus({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
   const mine = useBoard(({ me }) => me?.id === id)
-  const away = useBoard(({ here }) => fresh && here?.includes(id) === false)
+  const away = useBoard(({ absent }) => fresh && absent.includes(id))
   if (mine) return <Badge>{t('You')}</Badge>
-  return away ? <span className="person-away badge">{t('Away')}</span> : null
+  return away ? <span className="badge">{t('Away')}</span> : null
 }

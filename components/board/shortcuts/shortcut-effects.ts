@@ -68,7 +68,7 @@ function mayOpen(dialog: DialogAction, state: BoardState): boolean {
   if (dialog === 'people' || dialog === 'log' || dialog === 'shortcuts') return true
   if (state.view.stage === 'closed') return false
 
-  return dialog === 'share' || dialog === 'alerts' || isModerator(state)
+  return dialog === 'invite' || dialog === 'alerts' || isModerator(state)
 }
 
 function effectOnCard(action: CardAction, card: HTMLElement, live: ShortcutContext['live']): Effect | null {

@@ -15,7 +15,7 @@ export type ShortcutGroup = keyof ReturnType<typeof shortcutGroups>
 
 /** What a shortcut does to the selected topic, which is the card with the focus. */
 export type CardAction = 'vote' | 'unvote' | 'move'
-export type DialogAction = 'people' | 'share' | 'log' | 'alerts' | 'shortcuts' | 'settings' | 'close'
+export type DialogAction = 'people' | 'invite' | 'log' | 'alerts' | 'shortcuts' | 'settings' | 'close'
 export type ShortcutAction =
   | BoardAction
   | CardAction
@@ -115,7 +115,7 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
   },
   { group: 'moderating', key: 's', action: 'settings', description: t('Board settings'), only: 'moderate' },
   { group: 'everywhere', key: 'w', action: 'people', description: t('See who’s here') },
-  { group: 'everywhere', key: 'i', action: 'share', description: t('Invite people') },
+  { group: 'everywhere', key: 'i', action: 'invite', description: t('Invite people') },
   { group: 'everywhere', key: 'o', action: 'log', description: t('Moderator log') },
   { group: 'everywhere', key: 't', action: 'alerts', description: t('Sounds and alerts') },
   { group: 'everywhere', key: '?', action: 'shortcuts', description: t('Show these shortcuts') },

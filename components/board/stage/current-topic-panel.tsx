@@ -20,7 +20,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { SpeakingQueue } from './speaking-queue.tsx'
-import { LastThumbVoteResult, ThumbVotePanel } from './thumb-vote-panel.tsx'
+import { ThumbVotePanel } from './thumb-vote-panel.tsx'
 import { IdleCup, TopicTimer } from './timer.tsx'
 
 /** The café table: the topic as a sticky note, below it the cup or the thumb vote, and at its edge who is speaking. */
@@ -140,12 +140,9 @@ function whoStartsTextOf(state: BoardState): string | null {
 
 function BetweenTopics({ hasNext }: { hasNext: boolean }): ReactNode {
   const whoStarts = useBoard(whoStartsTextOf)
-  // Show the last thumb vote only if its result was "move on". Any other result would seem to be about the next topic.
-  const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
   return (
     <div className="stage-edge between-topics">
       {hasNext && whoStarts ? <p className="text-muted">{whoStarts}</p> : null}
-      {round ? <LastThumbVoteResult round={round} /> : null}
     </div>
   )
 }

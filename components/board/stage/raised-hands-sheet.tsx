@@ -23,7 +23,7 @@ export function RaisedHandsSheet({ close }: { close: () => void }): ReactNode {
   const runs = useBoard(mayRunDiscussion) && topicId !== undefined
   return (
     <>
-      <p className="text-muted">{hands.length > 0 ? t('New voices go first.') : t('Raised hands show up here.')}</p>
+      <p className="text-muted">{hands.length > 0 ? t('New voices go first.') : t('No hands are up.')}</p>
       <ol className="people hands">
         {hands.map((person) => (
           <li key={person.id}>

@@ -8,45 +8,49 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { raisedHandsOf } from '#components/board/live/people.ts'
 import { MoreButton } from '#components/board/parts/more-button.tsx'
 import { OnCallBadge, PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import type { PersonView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 
-/** Who is speaking and who is next, in a row that keeps its height. */
+/** Who is speaking and who is next. Until a hand is up, it has only the ⋯ that raises one for someone. */
 export function SpeakingQueue(): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => raisedHandsOf(view), haveSameItems)
   const runs = useBoard(mayRunDiscussion)
-  const joined = useBoard(({ me }) => me !== null)
-  const [next] = hands
+  const isInUse = speaker !== undefined || hands.length > 0
+  if (!isInUse && !runs) return null
+
   return (
-    <section aria-label={t('Speaking')} className="stage-edge speakers">
+    <section aria-label={t('Speaking')} className={cx('speakers', isInUse && 'in-use')}>
       {speaker ? <PersonAvatar id={speaker.id} /> : <Icon of={Hand} size={20} />}
-      <div className="speakers-text">
-        {speaker ? <p className="speaker">{tRich('{name} is speaking', { name: <bdi>{speaker.name}</bdi> })}</p> : null}
-        {!speaker && next ? <p className="speaker">{t('Waiting to speak')}</p> : null}
-        {next ? (
-          <p className="next-speakers">
-            {nextSpeakersText(
-              <>
-                {/* First, since a long name cuts off the rest of the row. */}
-                <OnCallBadge id={next.id} iconOnly />
-                <PersonName person={next} />
-                {runs ? <PersonStatus id={next.id} /> : null}
-              </>,
-              hands.length - 1,
-            )}
+      {isInUse ? (
+        <div className="speakers-text">
+          <p className="speaker">
+            {speaker ? tRich('{name} is speaking', { name: <bdi>{speaker.name}</bdi> }) : t('Waiting to speak')}
           </p>
-        ) : null}
-        {speaker || next ? null : (
-          <p className="text-muted">
-            {joined ? t('Raised hands show up here.') : t('Join the board to see who’s here.')}
-          </p>
-        )}
-      </div>
-      {runs || next ? <MoreButton label={t('Raised hands')} dialog={{ kind: 'speakers' }} /> : null}
+          <NextSpeakers hands={hands} showsStatus={runs} />
+        </div>
+      ) : null}
+      {runs || hands.length > 0 ? <MoreButton label={t('Raised hands')} dialog={{ kind: 'speakers' }} /> : null}
     </section>
   )
+}
+
+function NextSpeakers({ hands, showsStatus }: { hands: readonly PersonView[]; showsStatus: boolean }): ReactNode {
+  const [next] = hands
+  if (!next) return null
+
+  const name = (
+    <>
+      {/* First, since a long name cuts off the rest of the row. */}
+      <OnCallBadge id={next.id} iconOnly />
+      <PersonName person={next} />
+      {showsStatus ? <PersonStatus id={next.id} /> : null}
+    </>
+  )
+  return <p className="next-speakers">{nextSpeakersText(name, hands.length - 1)}</p>
 }
 
 function nextSpeakersText(name: ReactNode, count: number): ReactNode {

@@ -7,9 +7,11 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { formatMinutesSeconds, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { boardPlace } from '#components/board/live/places.ts'
+import { nextTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { hasNoTableYet, isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import {
+  moreTimeLabelOf,
   nextExtensionSeconds,
   thumbVoteResultText,
   thumbVoteRuleText,
@@ -28,7 +30,6 @@ import { useSecondsUntil } from './use-countdown.ts'
 /** The thumb vote and then its result, in the cup's place. */
 export function ThumbVotePanel({ round }: { round: RoundView }): ReactNode {
   const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
-  const lacksTable = useBoard(hasNoTableYet)
   const heading = useFocusWhenVoteOpens()
   return (
     <div className="thumbs">
@@ -42,16 +43,40 @@ export function ThumbVotePanel({ round }: { round: RoundView }): ReactNode {
         <p className="thumbs-instead">{t('Show your thumb: up for more time, down to move on.')}</p>
       ) : (
         <>
-          {round.open && lacksTable ? (
-            <p className="thumbs-instead">{t('Choose your table to vote.')}</p>
-          ) : (
-            <ThumbButtons round={round} titleId="thumbs-title" />
-          )}
+          <ThumbsOrTally round={round} />
           <ThumbVoteStatus round={round} />
         </>
       )}
     </div>
   )
+}
+
+function ThumbsOrTally({ round }: { round: RoundView }): ReactNode {
+  const lacksTable = useBoard(hasNoTableYet)
+  if (!round.open) return round.tally ? <ThumbTally tally={round.tally} /> : null
+  if (lacksTable) return <p className="thumbs-instead">{t('Choose your table to vote.')}</p>
+
+  return <ThumbButtons round={round} titleId="thumbs-title" />
+}
+
+function ThumbTally({ tally }: { tally: Tally }): ReactNode {
+  return (
+    <ul className="thumbs-tally">
+      {thumbChoices().map(({ value, word }) => (
+        <li key={value} className={`thumb-${value}`}>
+          <strong>
+            <ThumbIcon value={value} />
+            {tally[value]}
+          </strong>{' '}
+          {word}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function ThumbIcon({ value }: { value: ThumbValue }): ReactNode {
+  return <Icon of={value === 'down' ? ThumbsDown : ThumbsUp} size={32} />
 }
 
 /**
@@ -92,7 +117,7 @@ export function ThumbVoteSeconds({ round }: { round: RoundView }): ReactNode {
 export function ThumbButtons({ round, titleId }: { round: RoundView; titleId: string }): ReactNode {
   const { run, store } = useBoardLive()
   const own = useBoard(({ me }) => me?.thumb)
-  const { open, tally } = round
+  const { tally } = round
 
   function vote(value: ThumbValue): void {
     const command = commandOfAction(`thumb-${value}`, store.get())
@@ -109,12 +134,11 @@ export function ThumbButtons({ round, titleId }: { round: RoundView; titleId: st
           data-key={`thumb-${value}`}
           aria-pressed={own === value}
           aria-label={tally ? `${accessibleLabel}: ${tally[value]}` : accessibleLabel}
-          aria-disabled={open ? undefined : true}
           onMouseDown={keepFocusInNote}
           onClick={() => vote(value)}
         >
           <span aria-hidden="true" data-count={tally?.[value]}>
-            <Icon of={value === 'down' ? ThumbsDown : ThumbsUp} size={32} />
+            <ThumbIcon value={value} />
           </span>
           {word}
         </button>
@@ -145,29 +169,15 @@ function ThumbVoteStatus({ round }: { round: RoundView }): ReactNode {
 
 function thumbVoteHintOf(state: BoardState, { open, actsAt }: RoundView): string {
   if (open) return thumbVoteRuleText(state.view)
-  if (actsAt === null) return mayRunDiscussion(state) ? t('It’s your call.') : ''
+  if (actsAt === null) return mayRunDiscussion(state) ? yourCallTextOf(state) : ''
 
   return state.view.tables ? t('Unless the table decides otherwise') : t('Unless the moderator decides otherwise')
 }
 
-export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode {
-  if (round.open || !round.tally || round.thumbs === 0) return null
-  return (
-    <div className="round-result">
-      <span className="fact text-muted">{t('Last thumb vote')}</span>
-      <TallyRow tally={round.tally} />
-    </div>
-  )
-}
-
-function TallyRow({ tally }: { tally: Tally }): ReactNode {
-  return (
-    <ul className="tally fact">
-      {thumbChoices().map(({ value, sign, tallyWord }) => (
-        <li key={value} className={`tally-${value}`}>
-          <span aria-hidden="true">{sign}</span> {tally[value]} <span className="text-muted">{tallyWord}</span>
-        </li>
-      ))}
-    </ul>
-  )
+/** Names the two buttons in the bar that decide. */
+function yourCallTextOf(state: BoardState): string {
+  return t('Your call: press “{moreTime}” or “{moveOn}”.', {
+    moreTime: moreTimeLabelOf(state),
+    moveOn: nextTopicOf(state) ? t('Next topic') : t('Finish topic'),
+  })
 }

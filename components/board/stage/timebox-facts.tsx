@@ -6,23 +6,18 @@ import { formatMinutesSeconds } from '#components/board/live/labels-and-formatti
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { LastThumbVoteResult } from './thumb-vote-panel.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The current topic's timebox and, once it was extended, the time so far and the vote that extended it. */
+/** The current topic's timebox and, once it was extended, the time so far. */
 export function TimeboxFacts({ topic }: { topic: TopicView }): ReactNode {
   const current = useBoard(({ view }) => view.current)
-  const round = useBoard(({ view }) => view.round)
   if (current?.topicId !== topic.id) return null
 
   return (
-    <>
-      <p>
-        {timeboxText(current.timebox)}
-        {current.timebox.number > 1 ? <TimeSpentOnTopic current={current} spentMs={topic.spentMs} /> : null}
-      </p>
-      {round?.topicId === topic.id ? <LastThumbVoteResult round={round} /> : null}
-    </>
+    <p>
+      {timeboxText(current.timebox)}
+      {current.timebox.number > 1 ? <TimeSpentOnTopic current={current} spentMs={topic.spentMs} /> : null}
+    </p>
   )
 }
 

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText, formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
+import { peopleHereOf } from '#components/board/live/people.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { EmptyCup, TimerCup } from '#components/ui/timer-cup.tsx'
@@ -41,7 +42,10 @@ export function IdleCup(): ReactNode {
   return <EmptyCup className="board-cup" total={people} filled={present} />
 }
 
-function peopleAtTableOf({ view, table, present }: BoardState): { people: number; present: number } {
+function peopleAtTableOf(state: BoardState): { people: number; present: number } {
+  const { view, table } = state
+  const present = peopleHereOf(state)
+
   // In a split room, everyone seated at the table counts as present, because connections aren't counted per table.
   const seated = view.tables?.[(table ?? 1) - 1]?.people
   return { people: seated ?? Math.max(view.counts.people, present), present: seated ?? present }

@@ -5,6 +5,7 @@ import { type ReactNode, type RefObject, useLayoutEffect, useRef, useState } fro
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteVisibilityText } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator, mayPropose } from '#components/board/live/people.ts'
+import { votableTopicsOf } from '#components/board/live/possible-votes.ts'
 import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
@@ -81,8 +82,10 @@ function useHeightFromCollecting(isCollecting: boolean, size: CardSize): RefObje
 function useChoosingTitle(isCollecting: boolean): string {
   const isCanceled = useBoard(({ view }) => view.cancelled)
   const count = useBoard(({ view }) => view.settings.votesEach)
+  const topicCount = useBoard((state) => votableTopicsOf(state).length)
   if (isCanceled) return t('Topics')
   if (isCollecting) return t('What should we talk about?')
+  if (count > 1 && topicCount <= count) return t('Pick your favorites')
 
   return t('{count, plural, one {Pick your favorite} other {Pick your # favorites}}', { count })
 }

@@ -3,6 +3,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { votableTopicsOf } from '#components/board/live/possible-votes.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -114,9 +115,9 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
   )
 }
 
-function mayVoteFor({ view, me, index }: BoardState, topicId: string): boolean {
-  const topic = index.topics.get(topicId)
-  if (!view.voting || !me || me.votesLeft === 0 || topic?.status !== 'open' || topic.hidden) return false
-  if (!view.settings.selfVotes && me.topics.includes(topicId)) return false
+function mayVoteFor({ view, me }: BoardState, topicId: string): boolean {
+  if (!view.voting || !me || me.votesLeft === 0) return false
+  if (!votableTopicsOf({ view, me }).some(({ id }) => id === topicId)) return false
+
   return view.settings.stacking || !me.votes.includes(topicId)
 }

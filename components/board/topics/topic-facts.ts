@@ -4,10 +4,7 @@ import { topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { type Id, votingHasEnded } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 
-/**
- * A topic's byline: "Ana’s topic", "your topic" or "anonymous". A bare name after the votes would read as a voter’s.
- * Empty if this viewer may not see the author.
- */
+/** A topic's byline: "Ana", "your topic" or "anonymous". Empty if this viewer may not see the author. */
 export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const isBroughtUp = topic?.carried?.own === false
@@ -17,7 +14,7 @@ export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const author = index.people.get(topic?.authorId ?? '')
   if (!author) return ''
   const name = bidiIsolate(author.name)
-  return isBroughtUp ? t('brought up by {name}', { name }) : t('{name}’s topic', { name })
+  return isBroughtUp ? t('brought up by {name}', { name }) : name
 }
 
 /** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */

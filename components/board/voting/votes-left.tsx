@@ -3,23 +3,27 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { votesLeftText } from '#components/board/live/labels-and-formatting.ts'
+import { isOnBoard } from '#components/board/live/people.ts'
+import { shownVotesLeftOf } from '#components/board/live/possible-votes.ts'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { t } from '#lib/translation/t'
 
-/** The viewer's remaining votes, while voting is open. */
+/** The viewer's remaining votes, while voting is open. Votes for which there is no topic are left out. */
 export function VotesLeft(): ReactNode {
-  const voting = useBoard((state) => state.view.voting)
-  const each = useBoard((state) => state.view.settings.votesEach)
-  const left = useBoard((state) => (state.me && !state.me.removed ? state.me.votesLeft : null))
-  if (!voting || left === null) return null
+  const isShown = useBoard((state) => state.view.voting && isOnBoard(state))
+  const cast = useBoard(({ view, me }) => view.settings.votesEach - (me?.votesLeft ?? 0))
+  const left = useBoard(shownVotesLeftOf)
+  const total = cast + left
+  if (!isShown || total === 0) return null
+
   return (
     <div className="votes-left">
       <CountDots
-        className={each > 5 ? 'many' : ''}
+        className={total > 5 ? 'many' : ''}
         filled={left}
-        total={each}
+        total={total}
         own={left}
-        label={t('{count} of {total}', { count: left, total: each })}
+        label={t('{count} of {total}', { count: left, total })}
       />
       <span>{votesLeftText(left)}</span>
     </div>

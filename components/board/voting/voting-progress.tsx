@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { votingProgressOf } from '#components/board/live/people.ts'
+import { possibleVotesOf } from '#components/board/live/possible-votes.ts'
 import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -33,11 +34,11 @@ export function PeopleDots({ filled, total }: { filled: number; total: number })
   )
 }
 
-/** The "I'm done" toggle during voting. Casting the last vote also turns it on. */
+/** The "I'm done" toggle during voting. Casting the last possible vote also turns it on. */
 export function DoneVotingButton(): ReactNode {
   const done = useBoard(({ me }) => me?.done === true)
   // Whoever presses it after their last vote doesn't mean to turn it off.
-  const staysOn = useBoard(({ me }) => me?.votesLeft === 0) && done
+  const staysOn = useBoard((state) => possibleVotesOf(state) === 0) && done
   if (!useActionCommand('done')) return null
 
   return (

@@ -1,6 +1,6 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -85,13 +85,26 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
         {event.next && wasHeld ? (
           <section className="wall-next">
             <h2>{tIn('heading above a date', 'We meet again on')}</h2>
-            <p className="heading">{event.next.when}</p>
+            <NextDate when={event.next.when} />
           </section>
         ) : null}
         {join}
       </div>
       <KeysHint paging={paging} oneAtATime={tables.length > 0 ? 'table' : null} />
     </div>
+  )
+}
+
+/** Breaks its lines at the commas, so that the day stays with its month. */
+function NextDate({ when }: { when: string }): ReactNode {
+  return (
+    <p className="heading">
+      {when.split(/(?<=,) /).map((part) => (
+        <Fragment key={part}>
+          <span className="inline-block">{part}</span>{' '}
+        </Fragment>
+      ))}
+    </p>
   )
 }
 

@@ -4,6 +4,8 @@ import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { votingProgressOf } from '#components/board/live/people.ts'
+import { hasTooFewTopics } from '#components/board/live/possible-votes.ts'
+import type { BoardState } from '#components/board/live/store.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -96,10 +98,9 @@ function pitchOrderOf(view: BoardView): number[] {
 }
 
 function WallProgress({ voting }: { voting: boolean }): ReactNode {
-  const topics = useBoard((state) => topicsLeftToDiscussOf(state.view).length)
+  const text = useBoard((state) => (voting ? votingTextOf(state) : collectingTextOf(state)))
   const done = useBoard((state) => votingProgressOf(state).done)
   const people = useBoard((state) => votingProgressOf(state).people)
-  const votesEach = useBoard((state) => state.view.settings.votesEach)
   const clock = useBoard((state) => state.view.clock)
   return (
     <div className="wall-progress">
@@ -118,17 +119,25 @@ function WallProgress({ voting }: { voting: boolean }): ReactNode {
           )}
         </div>
       ) : null}
-      <p>
-        {voting
-          ? t('{count} of {total} done voting. Everyone has {votes, plural, one {# vote} other {# votes}}.', {
-              count: done,
-              total: people,
-              votes: votesEach,
-            })
-          : topics === 0
-            ? t('No topics yet. Propose the first one.')
-            : t('{count, plural, one {# topic} other {# topics}} so far. Propose yours.', { count: topics })}
-      </p>
+      <p>{text}</p>
     </div>
   )
+}
+
+function votingTextOf(state: BoardState): string {
+  const { done: count, people: total } = votingProgressOf(state)
+  if (hasTooFewTopics(state.view)) return t('{count} of {total} done voting.', { count, total })
+
+  return t('{count} of {total} done voting. Everyone has {votes, plural, one {# vote} other {# votes}}.', {
+    count,
+    total,
+    votes: state.view.settings.votesEach,
+  })
+}
+
+function collectingTextOf({ view }: BoardState): string {
+  const count = topicsLeftToDiscussOf(view).length
+  return count === 0
+    ? t('No topics yet. Propose the first one.')
+    : t('{count, plural, one {# topic} other {# topics}} so far. Propose yours.', { count })
 }

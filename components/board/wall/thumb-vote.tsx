@@ -40,7 +40,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
         {result ?? t('Another sip?')}
       </h2>
       <p className="wall-word">{realThumbs ? prompt : result ? null : `${prompt} ${rule}`}</p>
-      <ul className="wall-thumbs">
+      <ul className={cx('wall-thumbs', result && 'counted')}>
         {thumbChoices().map(({ value, word }) => (
           <li key={value} className={cx('heading', `wall-thumb-${value}`, value === won && 'won')}>
             <span>

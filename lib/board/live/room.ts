@@ -4,7 +4,7 @@ import { diffMaps } from '#lib/board/model/immutable-maps'
 import { type Board, type Id, meetingHasEnded } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { countPeopleInVoting } from '#lib/board/rules/room'
+import { countPeopleInRoom } from '#lib/board/view/people-in-room'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
@@ -373,7 +373,7 @@ export class Room {
   #updateCounts(board: Board): boolean {
     const connected = this.#presence.connected(this.live.boardId)
     const present = [...connected].filter((id) => board.participants.get(id)?.removedAt === null).length
-    const inRoom = this.#idsInRoom && countPeopleInVoting(board, this.#idsInRoom.union(connected))
+    const inRoom = this.#idsInRoom && countPeopleInRoom(board, this.#idsInRoom.union(connected))
 
     const differs = present !== this.#present || inRoom !== this.#inRoom
     this.#present = present

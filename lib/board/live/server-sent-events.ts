@@ -11,7 +11,7 @@ export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' |
  * The frames of a stream, by event name. A stream starts with `beat`, a `snapshot` or the missed patches, `me` and
  * `presence`. After that, `me` is sent when the reader's private view changes. Clients can resume after a `snapshot` or
  * `patch` by its id. Times are the database's, in ms since 1970.
- * `inRoom` is how many people voting waits for; without it, the last number still holds.
+ * `inRoom` is how many people votes wait for; without it, the last number still holds.
  * `away` means that no moderator has been connected for a minute, and `longAway` for three minutes.
  * During a meeting, a `pulse` follows the opening frames. Its `nextMs` says when the next one comes (null: never). A
  * client that misses a pulse reconnects after a random delay of up to `spreadMs`, then waits `spreadMs` between

@@ -199,15 +199,26 @@ export async function readConnectedParticipantIds(tx: Tx, boardId: Id, here: rea
 const isOnCall = Prisma.sql`(e."mode" = 'online'
   OR EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = p."personId" AND r."cameOnline"))`
 
+/** SQL: whether participant `p` takes part in event `e` in person. */
+const isInPerson = Prisma.sql`((p."attended" OR p."attendedEarly") AND NOT ${isOnCall})`
+
 /** SQL: whether votes wait for participant `p` of event `e`. A caller without a connection has left; a phone is just locked. */
 const isInRoom = Prisma.sql`(greatest(p."seenAt", p."joinedAt") > clock_timestamp() - interval '1 minute'
-  OR (p."attended" OR p."attendedEarly") AND NOT ${isOnCall})`
+  OR ${isInPerson})`
 
 /** Those of these participants who are on the call, in id order. */
 export async function readParticipantsOnCall(tx: Tx, boardId: Id, among: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
     WHERE p."boardId" = ${boardId}::uuid AND p."id" = ANY(${among}::uuid[]) AND ${isOnCall} ORDER BY p."id"`
+  return rows.map(({ id }) => id)
+}
+
+/** Those of these participants who don't take part in person, in id order. */
+export async function readParticipantsNotInPerson(tx: Tx, boardId: Id, among: readonly Id[]): Promise<Id[]> {
+  const rows = await tx.$queryRaw<{ id: Id }[]>`
+    SELECT p."id" FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
+    WHERE p."boardId" = ${boardId}::uuid AND p."id" = ANY(${among}::uuid[]) AND NOT ${isInPerson} ORDER BY p."id"`
   return rows.map(({ id }) => id)
 }
 

@@ -257,7 +257,7 @@ export const boardPage = boardView
     inRoom: count
       .exactOptional()
       .describe(
-        'During voting: how many participants it waits for, or has counted as `done`. Locked phones count. In the stream, a `presence` event without it leaves it unchanged.',
+        'Until the board closes: how many participants votes wait for. Locked phones count, and during voting so does everyone who is `done`. In the stream, a `presence` event without it leaves it unchanged.',
       ),
     here: z.array(id).describe('The connected participants. Empty in the public view.'),
     onCall: z
@@ -265,6 +265,12 @@ export const boardPage = boardView
       .exactOptional()
       .describe(
         'At a hybrid event: those of `people` who were checked in by their link to the call. Only for organizers and the event’s moderators, and never in the stream.',
+      ),
+    absent: z
+      .array(id)
+      .exactOptional()
+      .describe(
+        'Those of `people` who are not connected, except who took part in person. Left out if there are none. At a hybrid event only for those who get `onCall`. Never in the stream.',
       ),
     now: instant.describe('The server’s time, in milliseconds since 1970.'),
     going: z.boolean().describe('Whether this viewer has a confirmed RSVP.'),

@@ -6,8 +6,14 @@ import { personalIcsOf, toCalendarEntry } from '#lib/events/calendar/queries'
 import { countAnnouncementRecipients, listUnannouncedEvents } from '#lib/events/invitations/store'
 import { readMailTopics } from '#lib/events/invitations/topics'
 import { readEventById } from '#lib/events/lists/store'
-import { eventCard, eventMailSubjectOf, type TopicTeaser, upcomingEventsButton } from '#lib/events/mail-parts/mail'
-import { listEventOrganizerEmails } from '#lib/events/roles/store-organizers'
+import {
+  eventCard,
+  eventMailSubjectOf,
+  practiceLine,
+  type TopicTeaser,
+  upcomingEventsButton,
+} from '#lib/events/mail-parts/mail'
+import { isFirstEventOfOrganizer, listEventOrganizerEmails } from '#lib/events/roles/store-organizers'
 import { meetingUrlOf } from '#lib/events/rules'
 import { isReminderDue } from '#lib/events/rules-reminders'
 import { formatDeadline } from '#lib/events/seats-and-waitlist/view'
@@ -37,12 +43,20 @@ async function findInvite(where: { eventId: string; sequence: number }, email: s
   return invite && { ...invite, attendee: { name: invite.person.name || email, email } }
 }
 
-async function renderOwnEventMail(event: Event, site: SiteView, subject: string, text: string): Promise<RenderedMail> {
+async function renderOwnEventMail(
+  event: Event,
+  to: string,
+  site: SiteView,
+  subject: string,
+  text: string,
+): Promise<RenderedMail> {
+  const isFirst = await isFirstEventOfOrganizer(db(), event.id, to)
   const blocks = [
     { text },
     await eventCard(event, site, meetingUrlOf(event) ?? false),
     ...(await directionsBlocks(event)),
     { link: { label: t('Open in Organize'), url: env().siteUrl + paths.organizeEvent(event.id) } },
+    ...(isFirst ? [practiceLine()] : []),
   ]
   return renderMail(eventMailSubjectOf(subject, event), site, blocks, footerReason())
 }
@@ -54,6 +68,7 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
   const going = (await readEventById(eventId))?.going ?? 0
   return renderOwnEventMail(
     event,
+    to,
     await getSite(visitor),
     t('Coming up'),
     t('Your event starts within a day, with {count, plural, one {# person} other {# people}} going so far.', {
@@ -73,11 +88,12 @@ export const organizerMails = (
     const mail = await (sequence === 0
       ? renderOwnEventMail(
           event,
+          to,
           site,
           t('You’re organizing'),
           t('Here’s the calendar invite to your event. You don’t need a seat.'),
         )
-      : renderOwnEventMail(event, site, t('Updated'), t('Here’s the updated calendar invite to your event.')))
+      : renderOwnEventMail(event, to, site, t('Updated'), t('Here’s the updated calendar invite to your event.')))
     const description = t('Check-in and the board: {url}', { url: env().siteUrl + paths.organizeEvent(event.id) })
     const entry = { ...toCalendarEntry(event, sequence, site.name, meetingUrlOf(event)), uid, description }
     const text = personalIcsOf({ method: 'REQUEST', attendee, replies: false }, entry, site.name)

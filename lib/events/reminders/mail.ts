@@ -16,6 +16,7 @@ import {
   topicsLine,
 } from '#lib/events/mail-parts/mail'
 import { personalMeetingUrlOf, seatUrlOf } from '#lib/events/meeting-links/meeting-links'
+import { joinLabelOf } from '#lib/events/meeting-links/view'
 import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { isReminderDue } from '#lib/events/rules-reminders'
@@ -23,7 +24,7 @@ import { joinOnlineInsteadBlocks } from '#lib/events/seats-and-waitlist/mail'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { getSite } from '#lib/site/queries'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
 
 /** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled. */
@@ -117,7 +118,7 @@ function takePartBlocks(rsvp: RsvpForMail): MailBlock[] {
   if (!joinUrl) return [{ link: board }]
 
   return [
-    { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
+    { link: { label: joinLabelOf(rsvp.event.mode, rsvp.event.separateSeats), url: joinUrl } },
     { small: t('You can join 15 minutes before the start.') },
     rsvp.event.mode === 'hybrid' ? { text: t('Coming in person?'), links: [board] } : topicsLine(rsvp),
   ]

@@ -12,6 +12,7 @@ import { t } from '#lib/translation/t'
 import { getInvitedModerators } from './moderators.ts'
 import { type EventRole, eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
+import { isFirstEventOfOrganizer } from './store-organizers.ts'
 import {
   type EventWithOpenRoles,
   type Moderation,
@@ -104,4 +105,9 @@ export async function checkMaySeeGuests(
   const moderatorIds = moderators.map((person) => person.id)
   if (maySeeGuests(actor, { status: event.status, moderatorIds })) return ok({ ...event, moderators })
   return fail('forbidden', 'organizers-only', t('Only organizers and this event’s moderators can see this.'))
+}
+
+/** Whether this upcoming event is the first that the actor runs as an organizer. */
+export async function getIsOwnFirstEvent(actor: Actor, eventId: string): Promise<boolean> {
+  return actor.kind === 'member' && isFirstEventOfOrganizer(db(), eventId, actor.email)
 }

@@ -34,3 +34,23 @@ export async function listEventOrganizerEmails(tx: Tx, eventId: string): Promise
   >`SELECT "email" FROM ${eventOrganizersSql} g WHERE "eventId" = ${eventId}::uuid`
   return rows.map(({ email }) => email)
 }
+
+/**
+ * Whether this is the first event that the organizer with this address runs. It isn't if they have moderated an earlier
+ * board, or own an earlier event. A past one counts only if they were there: a successor owns all dates of a series.
+ */
+export async function isFirstEventOfOrganizer(tx: Tx, eventId: string, email: string): Promise<boolean> {
+  const rows = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM ${eventOrganizersSql} g JOIN "Event" own ON own."id" = g."eventId"
+     WHERE g."eventId" = ${eventId}::uuid AND g."email" = ${email}
+       AND NOT EXISTS (
+         SELECT 1 FROM "Participant" p JOIN "Event" e ON e."id" = p."boardId"
+           JOIN "BoardAct" a ON a."boardId" = p."boardId" AND a."by" = p."id" AND a."table" IS NULL
+          WHERE p."personId" = g."personId" AND e."startsAt" < own."startsAt")
+       AND NOT EXISTS (
+         SELECT 1 FROM "Owner" o JOIN "Event" e ON e."id" = o."eventId" OR e."seriesId" = o."seriesId"
+          WHERE o."personId" = g."personId" AND e."startsAt" < own."startsAt"
+            AND (event_is_published_and_upcoming(e, now())
+              OR EXISTS (SELECT 1 FROM "Participant" p WHERE p."boardId" = e."id" AND p."personId" = g."personId")))`
+  return rows.length > 0
+}

@@ -10,6 +10,7 @@ import {
   topicsLine,
 } from '#lib/events/mail-parts/mail'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links/meeting-links'
+import { joinLabelOf } from '#lib/events/meeting-links/view'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { isMeetingTime } from '#lib/events/rules-meeting-time'
 import { joinOnlineInsteadBlocks } from '#lib/events/seats-and-waitlist/mail'
@@ -19,7 +20,7 @@ import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 
 /**
  * Queues an email with a guest's RSVP link. The RSVP is looked up only later, when the email is sent, so the response
@@ -48,7 +49,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
       site,
       [
         { text: t('Here’s your link. See you there.') },
-        { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
+        { link: { label: joinLabelOf(rsvp.event.mode, rsvp.event.separateSeats), url: joinUrl } },
         await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
         topicsLine(rsvp),
         { text: t('Can’t make it?'), links: [manage] },

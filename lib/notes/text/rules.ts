@@ -179,8 +179,11 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
   return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice()]
 }
 
-/** `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics. */
-export type DraftStyle = { longest: number; links: boolean; left?: string }
+/**
+ * `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics.
+ * "0 votes" is only written with `zeroVotes`.
+ */
+export type DraftStyle = { longest: number; links: boolean; left?: string; zeroVotes?: boolean }
 
 /** The default format of draft notes. Its length stays below the limit of lib/markdown, leaving room for edits. */
 export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
@@ -196,9 +199,10 @@ export function buildNotesDraftMarkdown(
   style: DraftStyle = defaultDraftStyle,
   closing: readonly string[] = [],
 ): string {
-  const taken = topics.filter((topic) => topic.discussedOrder !== null)
+  const shown = style.zeroVotes ? topics : topics.map((topic) => ({ ...topic, votes: topic.votes || null }))
+  const taken = shown.filter((topic) => topic.discussedOrder !== null)
   const inOrder = taken.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
-  const left = topics.filter((topic) => topic.discussedOrder === null)
+  const left = shown.filter((topic) => topic.discussedOrder === null)
   const write = (asText: Escaper) => {
     const escapeText = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [

@@ -15,7 +15,7 @@ import {
 } from './view-blocks.ts'
 import { groupBlocksByLabel, isShownAsTopic, type NotesPart, takeawaysIn } from './view-group-blocks-by-label.ts'
 
-/** What the line "5 votes, 10 minutes, table 2" below a topic's heading says. The texts are as they were written. */
+/** What the line "5 votes, 10 minutes, table 2" below a topic's heading says. The texts are as written; "0 votes" is left out. */
 export type TopicFacts = {
   votes: { count: number; text: string } | null
   /** `minutes` is 0 for less than a minute. */
@@ -123,7 +123,7 @@ function factsOf({ votes, time, minutes = '0', table }: Record<string, string | 
   const numberIn = (text: string) => Number(text.replace(/\D/g, ''))
 
   return {
-    votes: votes ? { count: numberIn(votes), text: votes } : null,
+    votes: votes && numberIn(votes) > 0 ? { count: numberIn(votes), text: votes } : null,
     time: time ? { minutes: numberIn(minutes), text: time } : null,
     table: table ?? null,
   }

@@ -38,6 +38,8 @@ export class Tally<Someone extends { name: string }> {
   readonly thumbs = new Map<Someone, string>()
   readonly ratings = new Map<Someone, number>()
   isOver = false
+  /** Set it if the room votes on fewer topics than everyone has votes. */
+  possibleVotes = votesEach
 
   arrive(person: Someone): void {
     this.came.add(person)
@@ -96,7 +98,8 @@ export class Tally<Someone extends { name: string }> {
       seats: this.seats.size,
       // Afterward, pages show the next event.
       going: this.isOver ? this.regulars.size : this.seats.size,
-      here: this.here.size,
+      // While people meet, that includes locked phones.
+      here: this.isOver ? this.here.size : room.size,
       came: this.came.size + this.onPaper.size + this.withoutBoard.size,
       onBoard: this.came.size + this.onPaper.size,
       votesLeft: this.#votesLeftOf(reader) || 'No',
@@ -108,6 +111,6 @@ export class Tally<Someone extends { name: string }> {
   }
 
   #votesLeftOf(person: Someone): number {
-    return votesEach - [...this.voters.values()].filter((voters) => voters.has(person)).length
+    return this.possibleVotes - [...this.voters.values()].filter((voters) => voters.has(person)).length
   }
 }

@@ -37,6 +37,14 @@ it('votes wait a minute for a caller, and all evening for a locked phone in the 
   expect((await page(stranger)).inRoom).toBe(2)
 })
 
+it('marks a caller who has left as absent, but no locked phone, and only for those who may know callers', async () => {
+  const { olga, noor, ana, page } = await aHybridVote()
+  const { absent } = await page(olga.claim)
+  expect(absent).toContain(noor.id)
+  expect(absent).not.toContain(ana.id)
+  expect(await page(ana.claim)).not.toHaveProperty('absent')
+})
+
 describe('who is on the call', () => {
   it('is known to organizers and the event’s moderators', async () => {
     const { boardId, olga, noor, page } = await aHybridVote()

@@ -44,6 +44,18 @@ it('in person, does not wait for someone who looked from home shortly before the
   expect((await page()).inRoom).toBe(1)
 })
 
+it('counts the room during the discussion too, without a caller who was done voting and has left', async () => {
+  for (const [mode, inRoom] of [
+    ['in-person', 2],
+    ['online', 1],
+  ] as const) {
+    const { boardId, moderator, locked, change, page } = await aVote(mode)
+    await change(locked, { done: true })
+    accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'discussing' }))
+    expect((await page()).inRoom, mode).toBe(inRoom)
+  }
+})
+
 it('does not wait for someone who was removed', async () => {
   const { boardId, moderator, locked, page } = await aVote('in-person')
   accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: locked.guest ?? '' }))

@@ -143,7 +143,7 @@ it('tells the notes the table of each topic, and no reader of the closed board w
   expect(JSON.stringify(reader.seen)).toContain(`"by":"${bo.guest}"`)
   for (const one of [reader, late]) one.close()
   expect(buildNotesDraftMarkdown((await readBoardNotes(db(), boardId))?.topics ?? [])).toContain(
-    '*0 votes, less than a minute, table 2*',
+    '*less than a minute, table 2*',
   )
 })
 

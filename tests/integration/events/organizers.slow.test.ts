@@ -4,8 +4,11 @@ import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } 
 import { announceEvent } from '#lib/events/invitations/commands'
 import { getToDos } from '#lib/events/organize/organizer-to-dos'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
+import { getIsOwnFirstEvent } from '#lib/events/roles/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
+import { newId } from '#lib/ids'
 import { setRole } from '#lib/people/commands'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { invitations } from '#tests/integration/support/invitations'
@@ -49,6 +52,43 @@ describe('an organizer’s own event', () => {
     }
     expect(await subjectsOf(olga)).toEqual(['You’re organizing', 'Coming up'])
     expect([await subjectsOf(omar), await db().rsvp.count()]).toEqual([[], 0])
+  })
+
+  it('offers practice until they have run one', async () => {
+    const { olga, omar, id } = await publishedByOlga()
+    const { id: second } = await anEvent({ ...startingIn(50 * day), status: 'draft' })
+    valued(await publishEvent(olga, second))
+    await runWorkers()
+
+    const offers = (await mailbox(olga.email)).reverse().map(({ text }) => /Practice first:\s+\S+\/practice/.test(text))
+    expect(offers).toEqual([true, false])
+    expect([await getIsOwnFirstEvent(olga, id), await getIsOwnFirstEvent(omar, id)]).toEqual([true, false])
+
+    // She wasn't there, as with the past dates of a series that she took over.
+    await move(id, -day)
+    expect(await getIsOwnFirstEvent(olga, second)).toBe(true)
+
+    await createBoardIfMissing(db(), id, true)
+    await db().participant.create({
+      data: { id: newId(), boardId: id, personId: olga.id, name: 'Olga', joinedAt: fromNow(-day) },
+    })
+    expect(await getIsOwnFirstEvent(olga, second)).toBe(false)
+  })
+
+  it('offers no practice to someone who has moderated before', async () => {
+    const { olga, id } = await publishedByOlga()
+    const { id: boardId } = await anEvent(startingIn(-day))
+    const by = newId()
+    await createBoardIfMissing(db(), boardId, true)
+    await db().participant.create({
+      data: { id: by, boardId, personId: olga.id, name: 'Olga', joinedAt: fromNow(-day) },
+    })
+    expect(await getIsOwnFirstEvent(olga, id)).toBe(true)
+
+    await db().boardAct.create({
+      data: { id: newId(), boardId, by, position: 1, kind: 'set-phase', at: fromNow(-day) },
+    })
+    expect(await getIsOwnFirstEvent(olga, id)).toBe(false)
   })
 
   it('leaves the calendar when it is canceled or deleted, and returns when it is restored', async () => {

@@ -247,14 +247,14 @@ it.each([
   },
 )
 
-it('offers the board below Join an hour before, if a guest may come either way', async () => {
+it('offers the board below “Join the call” an hour before, if a guest may come either way', async () => {
   const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room' })
   const ana = await aSeat('Ana', event)
   await sendDueInvitationsAndReminders()
   await deliver()
 
   const [mail] = await mailbox(ana.email)
-  expect(mail?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
+  expect(mail?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join the call</)
   expect(mail?.text).toMatch(/Coming in person\? Open the board:\n\S+\/seat\//)
 })
 

@@ -36,8 +36,8 @@ it('includes owners, due dates and merged topics, but not hidden content', async
   accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
   await draftNotesFromBoard(eventId)
   expect(await markdownOf()).toBe(
-    '## Clocks\n\n*0 votes, less than a minute*\n\nTogether with: Drift\n\n- Of the merged one\n\n' +
-      '### Actions\n\n- Measure it (Mia, by December 1)\n\n## Not reached\n\n- Later (0 votes)\n',
+    '## Clocks\n\n*less than a minute*\n\nTogether with: Drift\n\n- Of the merged one\n\n' +
+      '### Actions\n\n- Measure it (Mia, by December 1)\n\n## Not reached\n\n- Later\n',
   )
 })
 
@@ -49,7 +49,7 @@ it('drafts the notes of a closed board once, however often the job runs', async 
   await Promise.all([draftNotesFromBoard(eventId), draftNotesFromBoard(eventId)])
   expect(await db().notes.findMany()).toMatchObject([{ eventId, status: 'draft', revision: 0 }])
   expect(await markdownOf()).toBe(
-    '## \\# Clocks\n\n*1 vote, less than a minute*\n\n- They \\<b\\>drift\\</b\\>\n\n## Not reached\n\n- Left over (0 votes)\n',
+    '## \\# Clocks\n\n*1 vote, less than a minute*\n\n- They \\<b\\>drift\\</b\\>\n\n## Not reached\n\n- Left over\n',
   )
   await saveNotes(organizer, eventId, { markdown: 'Mine', revision: 0 })
   await draftNotesFromBoard(eventId)

@@ -30,7 +30,9 @@ it.each([
     vi.stubGlobal('location', { assign })
     const joiner = { name: 'Ana', signedIn: false, boardName: 'Ana' }
 
-    const [join] = formsIn(JoinCallForm({ token: 't', event: { id: 'e', slug: 'tea' }, joiner, isOutsider }))
+    const [join] = formsIn(
+      JoinCallForm({ token: 't', event: { id: 'e', slug: 'tea' }, joiner, label: 'Join', isOutsider }),
+    )
     join?.onSubmit?.()
 
     await expect.poll(() => assign.mock.calls).toEqual([['/seat/t']])

@@ -76,11 +76,11 @@ describe('the draft of the notes', () => {
     ] as const
     const taken = buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines, merged: ['Green tea', '_Mate_'] })])
     expect(taken).toBe(
-      '## Tea\n\n*0 votes, less than a minute*\n\nTogether with: Green tea; \\_Mate\\_\n\n### Actions\n\n' +
+      '## Tea\n\n*less than a minute*\n\nTogether with: Green tea; \\_Mate\\_\n\n### Actions\n\n' +
         '- Write it up (Ana \\*, by December 1)\n- Try it (by January 31)\n',
     )
     expect(buildNotesDraftMarkdown([aTopic({ merged: ['Mate'], lines: lines.slice(1) })])).toBe(
-      '## Not reached\n\n- Tea (0 votes)\n  - Together with: Mate\n  - [ ] Try it (by January 31)\n',
+      '## Not reached\n\n- Tea\n  - Together with: Mate\n  - [ ] Try it (by January 31)\n',
     )
   })
 
@@ -102,8 +102,8 @@ describe('the draft of the notes', () => {
       aTopic({ title: 'Cake', questions: ['Which one?'] }),
     ])
     expect(markdown).toBe(
-      '## Tea\n\n*0 votes, less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
-        '## Not reached\n\n- Cake (0 votes)\n  > Which one?\n',
+      '## Tea\n\n*less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
+        '## Not reached\n\n- Cake\n  > Which one?\n',
     )
     expect([topicTitlesOf(renderMarkdownOrThrow(markdown).tree), findActionItems(markdown)]).toEqual([['Tea'], []])
   })

@@ -229,3 +229,8 @@ it.each([
 
   expect(takeawaysWithTopicsOf(tree, 9)).toEqual([{ text: 'Retry three times', topic: 'Retries' }])
 })
+
+it('leaves out the “0 votes” of stored notes, and still reads the rest of that line', () => {
+  const [chapter] = outline('## Tea\n\n*0 votes, 4 minutes, table 2*\n\n- Green')
+  expect(factsOf(chapter)).toBe('4 minutes · table 2')
+})

@@ -10,6 +10,7 @@ import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { getMeetingLinkPageData } from '#lib/events/meeting-links/meeting-links'
+import { joinLabelOf } from '#lib/events/meeting-links/view'
 import { getEvent } from '#lib/events/pages/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
@@ -48,6 +49,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         <JoinOnlineMeetingCard
           token={token}
           link={link}
+          joinLabel={joinLabelOf(event.mode, Boolean(event.pools))}
           now={new Date()}
           failure={draft?.failure}
           isOutsider={isOutsider}

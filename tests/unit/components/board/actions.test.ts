@@ -60,7 +60,7 @@ it.each<[BoardAction, object, Board]>([
 })
 
 it.each([
-  ['Invite people', { dialog: { kind: 'share' } }, aBoard()],
+  ['Invite people', { dialog: { kind: 'invite' } }, aBoard()],
   ['Start voting', { action: 'phase-voting' }, withTopics()],
   ['Start the discussion', { action: 'phase-discussing' }, inPhase('voting')],
   ['Start (5 minutes)', { action: 'start-or-pause' }, inPhase('discussing')],

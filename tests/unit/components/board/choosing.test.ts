@@ -23,7 +23,7 @@ it('shows the countdown and the progress in the bar', () => {
   const done = act(voting, by('bo'), { type: 'set-done', done: true })
   const onPaper = act(done, by('mo'), { type: 'set-paper-voters', count: 3 })
   const timed = act(onPaper, by('mo'), { type: 'start-clock', seconds: 90 })
-  expect(wordsOf(shownTo('ana', timed, ChoosingBar, {}))).toBe('3 votes left 1:30 1 of 2 done · 3 on paper I’m done')
+  expect(wordsOf(shownTo('ana', timed, ChoosingBar, {}))).toBe('2 votes left 1:30 1 of 2 done · 3 on paper I’m done')
   expect(wordsOf(shownTo(null, timed, ChoosingBar, {}))).toBe('1:30')
   const proposing = act(withTopics(), by('mo'), { type: 'start-clock', seconds: 180 })
   expect(wordsOf(shownTo(null, proposing, ChoosingBar, {}))).toBe('3:00')

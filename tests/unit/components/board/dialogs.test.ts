@@ -10,7 +10,7 @@ const closes = (kind: DialogRequest) => {
   return drawn(withTopics(), 'mo', part).match(/>Close<|aria-label="Close"/g)?.length ?? 0
 }
 
-it.each(['people', 'log', 'share', 'shortcuts', 'alerts', 'menu', 'propose', 'settings', 'paper'] as const)(
+it.each(['people', 'log', 'invite', 'shortcuts', 'alerts', 'menu', 'propose', 'settings', 'paper'] as const)(
   'has one Close button in the dialog "%s"',
   (kind) => {
     expect(closes({ kind })).toBe(1)

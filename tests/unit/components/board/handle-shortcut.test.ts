@@ -113,7 +113,7 @@ const results: Record<string, [Board, object]> = {
   X: [talking, { kind: 'close' }],
   s: [talking, { kind: 'settings' }],
   w: [talking, { kind: 'people' }],
-  i: [talking, { kind: 'share' }],
+  i: [talking, { kind: 'invite' }],
   o: [talking, { kind: 'log' }],
   t: [talking, { kind: 'alerts' }],
   '?': [talking, { kind: 'shortcuts' }],

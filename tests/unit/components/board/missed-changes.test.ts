@@ -41,8 +41,10 @@ describe('the summary of what was missed', () => {
   })
   it('mentions that votes were reset, unless that was undone or already seen', () => {
     const fresh = act(act(withTopics(), bo, { type: 'vote', topicId: 'tea' }), mo, { type: 'fresh-ballots' })
-    expect(plain(summarizeMissedChanges(shown(withTopics()), shown(fresh)))).toEqual([
-      'Votes were reset. You have 3 new votes.',
+    expect(plain(summarizeMissedChanges(shown(withTopics()), shown(fresh)))).toEqual(['Votes were reset.'])
+    const withEnoughTopics = act(fresh, mo, { type: 'change-settings', settings: { votesEach: 2 } })
+    expect(plain(summarizeMissedChanges(shown(withTopics()), shown(withEnoughTopics)))).toEqual([
+      'Votes were reset. You have 2 new votes.',
     ])
     expect(summarizeMissedChanges(shown(fresh), shown(fresh))).toEqual([])
     const undone = act(fresh, mo, { type: 'undo', actId: lastUndoableAction(fresh)?.id ?? '' })

@@ -6,17 +6,17 @@ import type { Board } from '#lib/board/model/state'
 import { aBoard, act, site } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
-function People({ here }: { here?: string[] }): ReactNode {
+function People({ absent }: { absent?: string[] }): ReactNode {
   const { store } = useBoardLive()
-  if (here) store.setHere(here)
+  if (absent) store.setHere(['mo'], [], absent)
   return createElement(ParticipantList)
 }
 
 it('marks who is away, and tells two guests with the same name apart, also in the button for their actions', () => {
   const board = act(aBoard(), site, { type: 'join', participantId: 'two', personId: null, name: 'Ana' })
-  const list = (here?: string[]) => drawn(board, 'mo', createElement(People, here ? { here } : {}))
+  const list = (absent?: string[]) => drawn(board, 'mo', createElement(People, absent ? { absent } : {}))
   expect(wordsOf(list())).not.toContain('away')
-  const words = wordsOf(list(['ana', 'mo']))
+  const words = wordsOf(list(['bo', 'two']))
   expect(words).toContain('Ana (guest) Same name Bo')
   expect(words).toContain('Bo Away')
   expect(words).toContain('Ana (2) (guest) Same name Away')

@@ -16,7 +16,24 @@ it('tells a participant what to do in each phase before the discussion', () => {
   expect(guide(withTopics())).toMatch(/^What should we talk about\? /)
   expect(guide(aBoard({ topicsHidden: true }))).toContain('You’ll see each other’s topics when voting starts.')
   expect(guide(aBoard({ earlyVoting: false }))).toContain('Voting comes next.')
-  expect(guide(voting)).toMatch(/^Pick your 3 favorites /)
+  expect(guide(voting)).toMatch(/^Pick your favorites /)
+})
+
+it('says how many topics to pick only if the viewer has more to choose from', () => {
+  function titleWith(settings: Parameters<typeof aBoard>[0]): string {
+    const three = act(withTopics(aBoard(settings)), by('bo'), {
+      type: 'propose',
+      id: 'cups',
+      title: 'Cups',
+      details: '',
+    })
+    return guide(act(three, by('mo'), { type: 'set-phase', phase: 'voting' }))
+  }
+
+  expect(titleWith({ votesEach: 2 })).toMatch(/^Pick your 2 favorites /)
+  expect(titleWith({ votesEach: 1 })).toMatch(/^Pick your favorite /)
+  expect(titleWith({ votesEach: 2, selfVotes: false })).toMatch(/^Pick your favorites /)
+  expect(titleWith({ votesEach: 4, stacking: true })).toMatch(/^Pick your favorites /)
 })
 
 it('tells a visitor what will happen, or which topic they are about to propose', () => {

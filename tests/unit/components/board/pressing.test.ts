@@ -186,8 +186,7 @@ it('asks before a moderator steps down', () => {
   expect(people.sent()).toEqual([])
 })
 
-it('does nothing for Next speaker while no hand is up', () => {
+it('has no Next speaker while no hand is up', () => {
   const stage = inHands('mo', discussingTea(), DiscussionBar, {})
-  stage.click('Next speaker', 1)
-  expect([stage.named('Next speaker'), stage.sent(), stage.refused()]).toEqual([true, [], []])
+  expect([stage.named('Next speaker'), stage.named('Pause')]).toEqual([false, true])
 })

@@ -108,7 +108,9 @@ it('announces who stands in as moderator, and when that ends; when the board clo
 it('announces that votes were reset, if there were any, but not earlier resets', () => {
   const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
   const fresh = act(voted, by('mo'), { type: 'fresh-ballots' })
-  expect(told(voted, fresh)).toBe('Votes were reset. Everyone has 3 new votes.')
+  expect(told(voted, fresh)).toBe('Votes were reset.')
+  const withEnoughTopics = act(fresh, by('mo'), { type: 'change-settings', settings: { votesEach: 2 } })
+  expect(told(voted, withEnoughTopics)).toBe('Votes were reset. Everyone has 2 new votes.')
   const parked = act(fresh, by('mo'), { type: 'park-topic', topicId: 'tea' })
   expect(told(fresh, parked)).toBeNull()
   expect(told(aBoard(), fresh)).toBeNull()

@@ -22,7 +22,8 @@ const again = () =>
 
 describe('the speaking queue', () => {
   it('offers everyone on the board their own hand, and nothing else while the queue is empty', () => {
-    expect(words(discussingTea(), 'ana')).toBe('Raised hands show up here. Add a note Raise hand')
+    expect(words(discussingTea(), 'ana')).toBe('Add a note Raise hand')
+    expect(stage(discussingTea(), 'mo')).toContain('aria-label="Raised hands"')
     expect(stage(discussingTea(), 'ana')).not.toContain('<button')
     expect(words(discussingTea(), null)).not.toContain('Raise hand')
     const removed = act(hand(discussingTea(), 'bo'), mo, { type: 'remove-participant', participantId: 'bo' })

@@ -68,10 +68,14 @@ describe('the Roman vote on the stage', () => {
     expect(stage(board, 'ana', opened)).toMatch(/aria-pressed="true" aria-label="Thumb up: more time"/)
   })
 
-  it('shows how many votes were missing if it closed without a quorum', () => {
-    const said = words(counted('up'), 'ana', closed)
-    expect(said).toContain('Not enough votes, so the moderator decides')
-    expect(said).toContain('1 of 3 voted, 1 short')
+  it('shows everyone a tally without buttons once it has closed', () => {
+    for (const who of ['ana', 'mo', null] as const) {
+      const said = words(counted('up'), who, closed)
+      expect(said).toContain('Not enough votes, so the moderator decides 1 More time 0 Either 0 Move on 1 of 3 voted')
+      expect(said).not.toContain('short')
+      for (const board of [counted('up'), counted('up', 'up')])
+        expect(stage(board, who, closed)).not.toContain('Thumb up')
+    }
   })
 
   it('shows the tally to the moderator if only they can end it', () => {
@@ -112,8 +116,8 @@ describe('the Roman vote on the stage', () => {
   it('leaves the decision to the moderator if too few people voted, or if it was held', () => {
     const few = counted('up')
     expect(words(few, 'ana', closed)).toContain('Not enough votes, so the moderator decides')
-    expect(words(few, 'mo', closed)).toContain('It’s your call.')
-    expect(bar(few, 'mo', closed)).toMatch(/Add 3 min .*Next topic$/)
+    expect(words(few, 'mo', closed)).toContain('Your call: press “Add 3 min” or “Next topic”.')
+    expect(bar(few, 'mo', closed)).toMatch(/Add 3 min Timer Next topic$/)
     const held = act(counted('up', 'up'), mo, { type: 'hold-outcome' }, closed)
     expect(words(held, 'ana', closed)).toContain('The moderator decides')
     expect(words(held, 'ana', closed)).not.toContain('Another 3 minutes')
@@ -121,13 +125,12 @@ describe('the Roman vote on the stage', () => {
   })
 })
 
-it('shows the counts below the next topic only if they ended the last one', () => {
+it('no longer shows a thumb vote once it has taken effect', () => {
   const over = closed + seconds(5)
   const movedOn = act(counted('down', 'down'), mo, { type: 'finish-topic' }, over)
-  expect(words(movedOn, 'ana', over)).toContain('Last thumb vote ▲ 0 more time ▬ 0 either ▼ 2 move on')
+  expect(words(movedOn, 'ana', over)).not.toMatch(/move on/i)
   const more = act(counted('up', 'up'), mo, { type: 'continue-topic', id: 'more' }, over)
-  expect(sheet(more, 'ana', over)).toContain('Last thumb vote')
-  expect(words(act(more, mo, { type: 'finish-topic' }, over), 'ana', over)).not.toContain('Last thumb vote')
+  expect(sheet(more, 'ana', over)).not.toMatch(/more time/i)
 })
 
 it('asks only people who have joined for notes', () => {
@@ -166,7 +169,7 @@ it.each([
 
 describe("the moderator's controls", () => {
   it('are in the bar, and Park is in the topic’s sheet', () => {
-    expect(bar(discussingTea(), 'mo', noon + seconds(60))).toBe('Raise hand Pause +1 min Timer Next speaker Next topic')
+    expect(bar(discussingTea(), 'mo', noon + seconds(60))).toBe('Raise hand Pause +1 min Timer Next topic')
     expect(sheet(discussingTea(), 'mo')).toContain('Finish topic Park')
     expect(sheet(discussingTea(), 'bo')).not.toMatch(/Finish|Park/)
   })
@@ -174,8 +177,8 @@ describe("the moderator's controls", () => {
   it('have Closing round as the second button once no topic fits, and as the filled one at the event’s end', () => {
     const atMinute = (minute: number) => bar(discussingTea(), 'mo', noon + minutes(minute))
     expect(atMinute(50)).not.toContain('Closing round')
-    expect(atMinute(57)).toMatch(/Next speaker Closing round Next topic$/)
-    expect(atMinute(60)).toMatch(/Next speaker Next topic Closing round$/)
+    expect(atMinute(57)).toMatch(/Timer Closing round Next topic$/)
+    expect(atMinute(60)).toMatch(/Timer Next topic Closing round$/)
   })
 
   it('offer Undo for half a minute after an act', () => {

@@ -87,16 +87,14 @@ it('puts moderator actions into one menu, named after the topic', () => {
   const board = act(topics(), by('mo'), { type: 'propose', id: 'mine', title: 'Mine', details: '' })
   const names = [...card('mo', board, 'mine').matchAll(/<button[^>]*aria-label="([^"]*)"/g)].map(([, name]) => name)
   expect(names).toEqual(['More for Mine', 'Vote for Mine'])
-  expect(wordsOf(sheet('mo', board))).toBe(
-    'Tea Ana’s topic Vote Move to top Move up Move down Merge… Park Hide Remove…',
-  )
-  expect(wordsOf(sheet('bo', board))).toBe('Tea Ana’s topic Vote')
+  expect(wordsOf(sheet('mo', board))).toBe('Tea Ana Vote Move to top Move up Move down Merge… Park Hide Remove…')
+  expect(wordsOf(sheet('bo', board))).toBe('Tea Ana Vote')
 })
 
 it('shows details without their Markdown', () => {
   const details = `## Why\n\n- **Because** of [clocks](https://example.org/)\n${'and so on '.repeat(20)}`
   const board = act(topics(), by('bo'), { type: 'propose', id: 'long', title: 'Long', details })
-  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+ Bo’s topic /)
+  expect(words('ana', board, 'long')).toMatch(/ Why Because of clocks and so on [a-z ]+ Bo /)
 })
 
 it('reveals the author of an anonymous topic only to themselves', () => {
@@ -122,17 +120,17 @@ it('shows how long a discussed topic took and how often it was extended', () => 
   const finish = { type: 'finish-topic' } as const
   const facts = (board: Board) => words('bo', board).replace(/^Tea /, '')
   const first = discussingTea()
-  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^Ana’s topic · 4 min$/)
+  expect(facts(act(first, by('mo'), finish, noon + seconds(246)))).toMatch(/^Ana · 4 min$/)
   const once = act(first, by('mo'), more, fifth)
-  expect(facts(once)).toMatch(/^Ana’s topic$/)
-  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^Ana’s topic · 5 min · extended once$/)
+  expect(facts(once)).toMatch(/^Ana$/)
+  expect(facts(act(once, by('mo'), finish, noon + seconds(309)))).toMatch(/^Ana · 5 min · extended once$/)
   const twice = act(once, by('mo'), more, eighth)
   const done = act(twice, by('mo'), finish, eighth + seconds(66))
   expect(words('ana', done)).toContain('Your topic · 9 min · extended twice')
-  for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('Ana’s topic · 9 min · extended twice')
+  for (const who of ['bo', 'mo']) expect(words(who, done)).toContain('Ana · 9 min · extended twice')
   expect(words(null, done)).toMatch(/ 9 min · extended twice$/)
   const thrice = act(twice, by('mo'), more, noon + minutes(11))
-  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana’s topic · 12 min · extended 3 times$/)
+  expect(facts(act(thrice, by('mo'), finish, noon + minutes(12)))).toMatch(/^Ana · 12 min · extended 3 times$/)
 })
 
 it.each(offeredLanguages)('never labels the vote button like Withdraw in %s', (language) => {

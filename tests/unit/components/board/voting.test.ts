@@ -1,8 +1,13 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { castVote, markDoneIfNoVotesLeft, takeVoteBack } from '#components/board/voting/use-voting.ts'
+import {
+  castVote,
+  markDoneIfNoVotesLeft,
+  takeVoteBack,
+  updateDoneAfterTopicsChanged,
+} from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
@@ -49,6 +54,49 @@ it('marks people as done who used all their votes before voting started, and no 
   }
   expect(sentAfter('tea', 'naps')).toEqual(['done true'])
   expect(sentAfter('tea')).toEqual([])
+})
+
+describe('with more votes than topics', () => {
+  const votingWith = (settings: Parameters<typeof aBoard>[0] = {}) =>
+    act(withTopics(aBoard(settings)), by('mo'), { type: 'set-phase', phase: 'voting' })
+  const afterVotes = (board: Board, ...topics: string[]) =>
+    topics.reduce((before, topicId) => act(before, by('ana'), { type: 'vote', topicId }), board)
+
+  function sentAfterChange(board: Board, couldVote: boolean): string[] {
+    const { live, sent } = hands(board)
+    updateDoneAfterTopicsChanged(live, couldVote)
+    return sent()
+  }
+
+  it.each([
+    ['every topic has their vote', afterVotes(votingWith(), 'tea')],
+    ['the other topic is their own', votingWith({ selfVotes: false })],
+    ['the other topic is parked', act(votingWith(), by('mo'), { type: 'park-topic', topicId: 'tea' })],
+  ])('marks people as done once %s', async (_, board) => {
+    const { live, sent } = hands(board)
+    await castVote(live, 'naps')
+    expect(sent()).toEqual(['vote', 'done true'])
+    expect(live.store.get().news.text).toBe('Voted. No votes left.')
+  })
+
+  it('waits for people who can put another vote on a topic', async () => {
+    const { live, sent } = hands(afterVotes(votingWith({ stacking: true }), 'tea'))
+    await castVote(live, 'naps')
+    expect(sent()).toEqual(['vote'])
+  })
+
+  it('waits for people again after a new topic, unless they had chosen to stop', () => {
+    const done = act(afterVotes(votingWith(), 'tea', 'naps'), by('ana'), { type: 'set-done', done: true })
+    const more = act(done, by('bo'), { type: 'propose', id: 'cups', title: 'Cups', details: '' })
+    expect(sentAfterChange(more, false)).toEqual(['done false'])
+    expect(sentAfterChange(more, true)).toEqual([])
+  })
+
+  it('marks people as done when their last choice is parked, but no one on an empty board', () => {
+    const parked = act(afterVotes(votingWith(), 'tea'), by('mo'), { type: 'park-topic', topicId: 'naps' })
+    expect(sentAfterChange(parked, true)).toEqual(['done true'])
+    expect(sentAfterChange(act(aBoard(), by('mo'), { type: 'set-phase', phase: 'voting' }), false)).toEqual([])
+  })
 })
 
 it('sends nothing if no vote was left, nor before the meeting', async () => {

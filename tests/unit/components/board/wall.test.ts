@@ -151,7 +151,9 @@ it('shows the result of a thumb vote, or that too few have voted', () => {
 
 it('says how many people are done voting, and how many topics there are', () => {
   const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
-  expect(wordsOf(wall(voting, 120))).toContain('0 of 120 done voting. Everyone has 3 votes.')
+  expect(wordsOf(wall(voting, 120))).toMatch(/0 of 120 done voting\.(?! Everyone)/)
+  const withTwoVotes = act(voting, by('mo'), { type: 'change-settings', settings: { votesEach: 2 } })
+  expect(wordsOf(wall(withTwoVotes, 120))).toContain('0 of 120 done voting. Everyone has 2 votes.')
   expect(wordsOf(wall(withTopics()))).toContain('2 topics so far.')
   expect(wordsOf(wall(aBoard()))).toContain('No topics yet. Propose the first one.')
 })

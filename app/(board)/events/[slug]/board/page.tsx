@@ -52,7 +52,20 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok) return missingBoardPage()
 
-  const { me, kind, present, inRoom, here, onCall: _onCall, now, going, checkedIn, joinCode, ...view } = board.value
+  const {
+    me,
+    kind,
+    present,
+    inRoom,
+    here,
+    onCall: _onCall,
+    absent: _absent,
+    now,
+    going,
+    checkedIn,
+    joinCode,
+    ...view
+  } = board.value
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
