@@ -40,17 +40,24 @@ function UpNextLine(): ReactNode {
   const title = useBoard((state) => state.view.current && nextTopicOf(state)?.title)
   const { length: count } = useTopicIds('open')
   const openDialog = useDialog()
+
+  // The only topic that is left needs no link to the list. Between topics, the stage has it already.
+  const isOnlyTopic = count === 1
+  if (isOnlyTopic && !title) return null
+
   return (
     <p className="up-next">
       <span className="text-muted">{title ? t('Up next') : t('To discuss')}</span>
       <bdi className="truncate">{title}</bdi>
-      <button
-        type="button"
-        className="touch needs-script"
-        onClick={() => (count > 0 ? showQueue() : startProposing(openDialog))}
-      >
-        {count > 0 ? t('All {count}', { count }) : t('Propose a topic')}
-      </button>
+      {isOnlyTopic ? null : (
+        <button
+          type="button"
+          className="touch needs-script"
+          onClick={() => (count > 0 ? showQueue() : startProposing(openDialog))}
+        >
+          {count > 0 ? t('All {count}', { count }) : t('Propose a topic')}
+        </button>
+      )}
     </p>
   )
 }

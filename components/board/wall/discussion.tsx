@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { peopleHereOf } from '#components/board/live/people.ts'
 import { nextTopicOf, previousTopicOf } from '#components/board/live/stage-topics.ts'
 import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
@@ -77,7 +78,7 @@ function BetweenTopicsOnWall({
   ended: TopicView | undefined
   lines: readonly LineView[]
 }): ReactNode {
-  const people = useBoard(({ view, table, present }) => view.tables?.[(table ?? 1) - 1]?.people ?? present)
+  const people = useBoard((state) => state.view.tables?.[(state.table ?? 1) - 1]?.people ?? peopleHereOf(state))
   if (ended)
     return (
       <AutoFitPages heading={<ColumnHeading title={t('Just discussed')} />} className="wall-list wall-just-discussed">
