@@ -1,10 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
-import { keepScreen } from '#tests/e2e/evening/in-sight'
-import { button, expectToRead, press } from '#tests/e2e/evening/people'
-import { test } from '#tests/e2e/evening/setup'
+import { expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
+import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
+import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
+import { answerField } from '#tests/e2e/support/board-page'
+import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { youngReadme } from '#tests/e2e/support/young-community'
+import { joinBoardAs } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 
 const sectionOf = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name }) })
@@ -101,4 +104,53 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await expect(visitor.getByLabel('What should we talk about?')).toHaveValue('Backups & "restores"')
     expect(await evening.site.rows('SELECT title FROM "Topic"')).toEqual([])
   })
+
+  const three = { evening, olga, ana: visitor, bo: await evening.aPhone(), boardPath: new URL(visitor.url()).pathname }
+  await test.step('three people vote on two topics, and answer for the first', () => meetAsThree(three))
+  await test.step('Olga shuts her laptop, and has the draft next morning', () => forgetToClose(three))
 })
+
+/** Ana proposes, votes and writes. Bo only listens until the next morning. */
+type Three = { evening: Evening; olga: Person; ana: Page; bo: Page; boardPath: string }
+
+const [backups, replicas] = ['Backups & "restores"', 'How far may a replica lag?']
+
+async function meetAsThree({ evening, olga: { laptop }, ana, bo, boardPath }: Three) {
+  await evening.clock.startDay(tonight('08:05'))
+  for (const [name, phone] of Object.entries({ Ana: ana, Bo: bo })) {
+    await phone.goto(boardPath)
+    await joinBoardAs(phone, name)
+  }
+  for (const topic of [backups, replicas]) await untilSaved(ana, () => propose(ana, topic))
+
+  await laptop.goto(boardPath)
+  await untilSaved(laptop, () => press(laptop, 'Start voting'))
+  await expectToSee(ana, 'Pick your favorites')
+  for (const topic of [backups, replicas]) await press(ana, `Vote for ${topic}`)
+  await expectToRead(laptop, '1 of 3 done')
+  await untilSaved(laptop, () => press(laptop, `Vote for ${backups}`))
+
+  await press(laptop, 'Start the discussion')
+  await untilSaved(laptop, () => press(laptop, 'Next topic'))
+  await tap(ana, 'Answer')
+  await ana.keyboard.type('Restore one every Friday.')
+  await checkLooks(ana, 'young 7 answer')
+  await untilSaved(ana, () => tap(ana, 'Add'))
+  await expectToSee(bo, 'Restore one every Friday.')
+}
+
+async function forgetToClose({ evening, olga, ana, bo, boardPath }: Three) {
+  const eventId = await eventIdOf(olga.laptop)
+  for (const device of [olga.laptop, ana, bo]) await device.goto('about:blank')
+
+  await evening.clock.startDay(new Date(+tonight('07:00') + 86_400_000))
+  await olga.mail(/^Draft of the notes/)
+  await expectDraft(olga.laptop, eventId).toMatch(/Restore one every Friday.*replica lag\?\s+1 vote, 5 minutes/s)
+
+  await bo.goto(boardPath)
+  await expect(answerField(bo)).toHaveAccessibleName(`What should we remember? ${replicas}`)
+  await checkLooks(bo, 'young 8 next morning')
+  await typeInto(answerField(bo), 'No more than users would notice.')
+  await untilSaved(bo, () => tap(bo, 'Add'))
+  await expectDraft(olga.laptop, eventId).toContain('No more than users would notice.')
+}
