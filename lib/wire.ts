@@ -1,6 +1,6 @@
 import { clearBoardAttendance, clearParticipantAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry-over'
-import { closeForgottenBoards } from '#lib/board/commands-close'
+import { closeBoardsLeftOpen } from '#lib/board/commands-close'
 import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { transaction } from '#lib/db/client'
 import { changeMails, mergedSeriesMail } from '#lib/events/changes/mail'
@@ -82,7 +82,7 @@ export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
-  'close-forgotten-boards': () => closeForgottenBoards(),
+  'close-boards-left-open': () => closeBoardsLeftOpen(),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'guest-withdrew': (guest) => transaction((tx) => clearParticipantAttendance(tx, guest)),
   'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),

@@ -42,14 +42,15 @@ export function NotesWorkspace({
   isOver?: boolean
 }): ReactNode {
   const { event, notes, board, missing, mayPublish } = loaded
-  if (!notes && loaded.waitsForBoard) return <OpenBoardEmptyState loaded={loaded} closeBoard={closeBoard} />
+  if (!notes && loaded.waitsForBoard)
+    return <OpenBoardEmptyState loaded={loaded} closeBoard={closeBoard} isOver={isOver} />
   if (!notes) return <NotesNotStarted loaded={loaded} begin={begin} />
   if (!mayPublish && notes.status === 'published') return <PublishedNotice unsaved={history.resumed?.markdown} />
 
   return (
     <>
       {board === 'running' && notes.status === 'draft' ? (
-        <OpenBoardNotice loaded={loaded} closeBoard={closeBoard} />
+        <OpenBoardNotice loaded={loaded} closeBoard={closeBoard} isOver={isOver} />
       ) : null}
       <NotesForm
         {...{ who, notes, board, missing, history, record, mayPublish }}

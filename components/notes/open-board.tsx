@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import type { ButtonStyle } from '#components/ui/button-class.ts'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -9,10 +11,11 @@ import { t } from '#lib/translation/t'
 
 // What the page of the notes shows while the event's board is open.
 
-type Props = { loaded: NotesForEditor; closeBoard: FormAction }
+/** `isOver`: the event has ended. */
+type Props = { loaded: NotesForEditor; closeBoard: FormAction; isOver: boolean }
 
 /** In place of the editor, while there are no notes. */
-export function OpenBoardEmptyState({ loaded, closeBoard }: Props): ReactNode {
+export function OpenBoardEmptyState({ loaded, closeBoard, isOver }: Props): ReactNode {
   if (!loaded.mayCloseBoard)
     return (
       <EmptyState>
@@ -22,14 +25,14 @@ export function OpenBoardEmptyState({ loaded, closeBoard }: Props): ReactNode {
 
   const button = (
     <SingleButtonForm action={closeBoard} fields={{ eventId: loaded.event.id }} className="grid gap-4">
-      <SubmitButton>{t('Close the board')}</SubmitButton>
+      <CloseBoardButton isOver={isOver} />
     </SingleButtonForm>
   )
   return <EmptyState action={button}>{t('The board is still open. Close it to get a draft of the notes.')}</EmptyState>
 }
 
 /** Above the editor of a draft. It has a form, so it can't be inside the editor's. */
-export function OpenBoardNotice({ loaded, closeBoard }: Props): ReactNode {
+export function OpenBoardNotice({ loaded, closeBoard, isOver }: Props): ReactNode {
   return (
     <Notice silent title={t('The board is still open.')} className="mb-6">
       {t('Once it closes, you’ll find its topics and notes here.')}
@@ -39,11 +42,22 @@ export function OpenBoardNotice({ loaded, closeBoard }: Props): ReactNode {
           fields={{ eventId: loaded.event.id }}
           className="mt-2 grid justify-items-start gap-3"
         >
-          <SubmitButton variant="secondary" size="small">
-            {t('Close the board')}
-          </SubmitButton>
+          <CloseBoardButton isOver={isOver} variant="secondary" size="small" />
         </SingleButtonForm>
       ) : null}
     </Notice>
+  )
+}
+
+/** Asks first while people may still be meeting. */
+function CloseBoardButton({ isOver, ...style }: { isOver: boolean } & ButtonStyle): ReactNode {
+  const label = t('Close the board')
+  if (isOver) return <SubmitButton {...style}>{label}</SubmitButton>
+
+  const text = t('The event isn’t over yet. This ends it for everyone, and starts the closing round.')
+  return (
+    <ConfirmButton {...style} question={t('Close the board?')} text={text} yes={label}>
+      {label}
+    </ConfirmButton>
   )
 }

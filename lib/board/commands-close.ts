@@ -1,19 +1,26 @@
 import { findParticipantByPersonId, type Id } from '#lib/board/model/state'
 import { isDueToAutoClose } from '#lib/board/rules/left-open'
-import { findOpenBoardsOfRecentEvents, readAutoCloseFacts } from '#lib/board/store/left-open'
+import { findBoardsLeftOpen, readAutoCloseFacts } from '#lib/board/store/left-open'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { lockEvent } from '#lib/events/store'
 import { newId } from '#lib/ids'
+import { log } from '#lib/log'
 
-/** The job `close-forgotten-boards`, every few minutes. Idempotent, also with two workers. */
-export async function closeForgottenBoards(): Promise<void> {
-  for (const boardId of await findOpenBoardsOfRecentEvents(db()))
-    await transaction((tx) => closeIfForgotten(tx, boardId))
+/** The job `close-boards-left-open`, every few minutes. Idempotent, also with two workers. */
+export async function closeBoardsLeftOpen(): Promise<void> {
+  for (const boardId of await findBoardsLeftOpen(db())) {
+    try {
+      await transaction((tx) => closeIfDue(tx, boardId))
+    } catch (error) {
+      // The other boards still get their turn, and the next run tries this one again.
+      log().error({ err: error, boardId }, 'a board that was left open could not be closed')
+    }
+  }
 }
 
-async function closeIfForgotten(tx: Tx, boardId: Id): Promise<void> {
+async function closeIfDue(tx: Tx, boardId: Id): Promise<void> {
   await lockEvent(tx, boardId)
   await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
     if (!isDueToAutoClose(batch.board, await readAutoCloseFacts(tx, boardId))) return

@@ -7,6 +7,7 @@ import { privateViewOf, viewerAccessOf } from '#lib/board/live/reader'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { occasionOf } from '#lib/board/rules/meeting-time'
 import { apiViewKindOf } from '#lib/board/rules/policy'
+import { countPeopleInRoom } from '#lib/board/rules/room'
 import { seatNeedsSignIn } from '#lib/board/rules/seat'
 import {
   findEventByJoinCode,
@@ -17,7 +18,6 @@ import {
   readQuorumParticipants,
   type StoredBoard,
 } from '#lib/board/store/read'
-import { countPeopleInRoom } from '#lib/board/view/people-in-room'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'

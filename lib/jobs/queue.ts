@@ -7,7 +7,7 @@ export type Tasks = {
   'board-closed': { boardId: string }
   /** Queued when a closed board has changed or was reopened. */
   'board-changed': { boardId: string }
-  'close-forgotten-boards': Record<string, never>
+  'close-boards-left-open': Record<string, never>
   'event-put-off': { eventId: string }
   /** The guest behind this participant has canceled before the start. */
   'guest-withdrew': { boardId: string; participantId: string; at: string }

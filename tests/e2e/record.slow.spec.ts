@@ -27,7 +27,7 @@ test('what an organizer edits out stays off the public board, and an action come
   const topicId = await moderate({ type: 'propose', title: 'Clocks' })
   await moderate({ type: 'set-phase', phase: 'discussing' })
   await moderate({ type: 'finish-topic', timeboxId: await moderate({ type: 'start-topic', topicId }) })
-  await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Ben broke the clock' })
+  const lineId = await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Ben broke the clock' })
   await moderate({ type: 'add-line', topicId, kind: 'action', text: action })
 
   await test.step('the note field and the wall follow the setting', async () => {
@@ -39,7 +39,9 @@ test('what an organizer edits out stays off the public board, and an action come
     await expect(ben.getByLabel('Add a note to Clocks')).toHaveAccessibleDescription(/^For those who take part/)
     await expect(outsider.getByText('What should we remember?')).toBeVisible()
     await expect(outsider.getByText('Ben broke the clock')).toBeHidden()
-    await expect(page.getByText('Ben broke the clock')).toBeVisible()
+    await moderate({ type: 'hide', what: 'line', targetId: lineId })
+    await expect(page.getByText('Use two clocks')).toBeVisible()
+    await moderate({ type: 'restore', what: 'line', targetId: lineId })
     await moderate({ type: 'change-settings', settings: { notesHidden: false } })
     await moderate({ type: 'set-phase', phase: 'closed' })
   })

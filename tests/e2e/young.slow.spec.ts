@@ -4,7 +4,7 @@ import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
 import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
-import { answerField } from '#tests/e2e/support/board-page'
+import { answerField, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { youngReadme } from '#tests/e2e/support/young-community'
 import { joinBoardAs } from '#tests/support/browser/guest'
@@ -108,6 +108,7 @@ test('a young community’s site speaks with its own words', async ({ evening })
   const three = { evening, olga, ana: visitor, bo: await evening.aPhone(), boardPath: new URL(visitor.url()).pathname }
   await test.step('three people vote on two topics, and answer for the first', () => meetAsThree(three))
   await test.step('Olga shuts her laptop, and has the draft next morning', () => forgetToClose(three))
+  await test.step('she reopens the board, and closes it on the page of the notes', () => closeOnNotesPage(three))
 })
 
 /** Ana proposes, votes and writes. Bo only listens until the next morning. */
@@ -153,4 +154,17 @@ async function forgetToClose({ evening, olga, ana, bo, boardPath }: Three) {
   await typeInto(answerField(bo), 'No more than users would notice.')
   await untilSaved(bo, () => tap(bo, 'Add'))
   await expectDraft(olga.laptop, eventId).toContain('No more than users would notice.')
+}
+
+async function closeOnNotesPage({ olga: { laptop }, bo, boardPath }: Three) {
+  await laptop.goto(boardPath)
+  const eventId = await eventIdOf(laptop)
+  await untilSaved(laptop, () => choosePhase(laptop, 'Reopen the board'))
+  await expectDraft(laptop, eventId).toBe('')
+
+  await laptop.goto(paths.organizeNotes(eventId))
+  await checkLooks(laptop, 'young 9 notes wait for the board')
+  await press(laptop, 'Close the board')
+  await expect(laptop.locator('[name="markdown"]')).toHaveValue(/No more than users would notice/)
+  await expectToRead(bo, 'What’s your takeaway?')
 }

@@ -7,7 +7,7 @@ import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
-import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { endTopicLabelOf, nextTopicOf } from '#components/board/live/stage-topics.ts'
 import { startFirstTopic } from '#components/board/live/start-first-topic.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
@@ -38,7 +38,7 @@ export function nextStepOf(state: BoardState): Step | null {
 
 function topicStepOf(state: BoardState): Step | null {
   const { phase, current, settings } = state.view
-  if (current) return { label: nextTopicOf(state) ? t('Next topic') : t('Finish topic'), action: 'next-topic' }
+  if (current) return { label: endTopicLabelOf(state), action: 'next-topic' }
   if (phase !== 'discussing' || !nextTopicOf(state)) return null
 
   return {

@@ -87,7 +87,7 @@ type RowProps = { icon: IconNode; title: string; hint: string; children: ReactNo
 
 function ShareRow({ icon, title, hint, children }: RowProps): ReactNode {
   return (
-    <div className="invite-links">
+    <div className="invite-row">
       <IconTile of={icon} />
       <div>
         <p className="font-semibold">{title}</p>

@@ -29,6 +29,8 @@ export type OutboxOptions = {
   send(command: BoardCommand): Promise<SendResult>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
+  /** A command with the same id to send instead of a refused one, if there is one. */
+  replacementOf?(command: BoardCommand, refusal: Refusal): BoardCommand | null
   onRefused(pending: PendingCommand, refusal: Refusal): void
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
@@ -72,6 +74,10 @@ export function createCommandOutbox(port: OutboxOptions) {
     setQueue(pending.map((item) => (item.command.id === id ? { ...item, state, version } : item)))
   }
 
+  function replaceCommand(command: BoardCommand): void {
+    setQueue(pending.map((item) => (item.command.id === command.id ? { ...item, command, state: 'waiting' } : item)))
+  }
+
   function resolveCommand(item: PendingCommand, outcome: Outcome): void {
     waiting.get(item.command.id)?.(outcome)
     waiting.delete(item.command.id)
@@ -107,7 +113,9 @@ export function createCommandOutbox(port: OutboxOptions) {
     stuck = false
 
     if (answer.kind === 'refused') {
-      refuse(item, answer.refusal)
+      const replacement = port.replacementOf?.(item.command, answer.refusal)
+      if (replacement) replaceCommand(replacement)
+      else refuse(item, answer.refusal)
       return
     }
 

@@ -16,6 +16,7 @@ import { createDisconnectionTracker } from './changes-while-away.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
+import { lateTakeawayCommandOf } from './late-takeaway.ts'
 import { lateVoteRefusalOf } from './late-vote.ts'
 import { leadToSignInUnlessTyping } from './lead-to-sign-in.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
@@ -75,6 +76,7 @@ export function createBoardLive(
     waitForPaint,
     send: server.send,
     onChange: store.setPending,
+    replacementOf: lateTakeawayCommandOf,
     onRefused: ({ place, command }, refusal) => {
       store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command)
       // The page stays, since the command's form gets its text back.

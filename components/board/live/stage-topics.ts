@@ -1,4 +1,5 @@
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import type { BoardState } from './store.ts'
 import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'
 
@@ -6,6 +7,11 @@ import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'
 export function nextTopicOf({ view }: Pick<BoardState, 'view'>): TopicView | undefined {
   const [topic] = topicsLeftToDiscussOf(view)
   return view.current && topic?.elsewhere ? undefined : topic
+}
+
+/** The label of the button that ends the running topic. */
+export function endTopicLabelOf(state: BoardState): string {
+  return nextTopicOf(state) ? t('Next topic') : t('Finish topic')
 }
 
 /** The topic that ended last at the viewer's table. */

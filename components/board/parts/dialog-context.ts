@@ -2,7 +2,10 @@ import { createContext, use } from 'react'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import type { Id } from '#lib/board/model/state'
 
-/** What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks. */
+/**
+ * What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks.
+ * Share is `invite`, since a kind becomes a class, and ad blockers hide classes with “share”.
+ */
 export type DialogRequest =
   | { kind: 'menu' | 'invite' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
   | { kind: 'settings' | 'phase-timer' | 'paper' | 'reset-votes' | 'tables' | 'choose-table' | 'speakers' }

@@ -7,7 +7,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { formatMinutesSeconds, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { boardPlace } from '#components/board/live/places.ts'
-import { nextTopicOf } from '#components/board/live/stage-topics.ts'
+import { endTopicLabelOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { hasNoTableYet, isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import {
@@ -178,6 +178,6 @@ function thumbVoteHintOf(state: BoardState, { open, actsAt }: RoundView): string
 function yourCallTextOf(state: BoardState): string {
   return t('Your call: press “{moreTime}” or “{moveOn}”.', {
     moreTime: moreTimeLabelOf(state),
-    moveOn: nextTopicOf(state) ? t('Next topic') : t('Finish topic'),
+    moveOn: endTopicLabelOf(state),
   })
 }

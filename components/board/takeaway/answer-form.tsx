@@ -1,19 +1,11 @@
 'use client'
 
 import { Pencil } from 'lucide'
-import {
-  type FocusEvent,
-  type FormEvent,
-  type ReactNode,
-  type RefObject,
-  useEffectEvent,
-  useId,
-  useLayoutEffect,
-  useRef,
-} from 'react'
+import { type FocusEvent, type FormEvent, type ReactNode, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
+import type { CommandDraft } from '#components/board/live/live-board.ts'
+import type { BoardState } from '#components/board/live/store.ts'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -25,7 +17,7 @@ import type { Id } from '#lib/board/model/state'
 import { TEXT_LIMITS } from '#lib/board/model/text-limits'
 import { t, tIn } from '#lib/translation/t'
 import { answerKey, useAnswers } from './answers-context.tsx'
-import { sendAnswer } from './send-answer.ts'
+import { useDraftInField, useHandOverFocus } from './use-answer-field.ts'
 
 type Props = {
   topicId: Id
@@ -39,8 +31,10 @@ type Props = {
 export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): ReactNode {
   const live = useBoardLive()
   const { drafts, setDraft, setFocusedId } = useAnswers()
-  const field = useAnswerField(topicId)
+  const field = useRef<HTMLTextAreaElement>(null)
   const id = useId()
+  useDraftInField(field, topicId)
+  useHandOverFocus(field, topicId)
 
   const text = drafts[topicId] ?? ''
   const place = answerKey(topicId)
@@ -72,7 +66,7 @@ export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): React
 
     setDraft(topicId, '')
     setFocusedId(null)
-    const outcome = await sendAnswer(live, { topicId, text: text.trim() }, place)
+    const outcome = await live.run(answerCommandOf(live.store.get(), { topicId, text: text.trim() }), place)
     if (!outcome.ok) return setDraft(topicId, text)
 
     live.store.announce(t('Note saved.'))
@@ -126,28 +120,8 @@ export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): React
   )
 }
 
-/** Gives the field its topic's draft, and the focus if it replaces a field that had it, as when the board closes. */
-function useAnswerField(topicId: Id): RefObject<HTMLTextAreaElement | null> {
-  const { drafts, focusedId, setDraft, setFocusedId } = useAnswers()
-  const field = useRef<HTMLTextAreaElement>(null)
-  const text = drafts[topicId]
+function answerCommandOf({ view }: BoardState, answer: { topicId: Id; text: string }): CommandDraft {
+  if (view.stage === 'closed') return { type: 'add-topic-takeaway', ...answer }
 
-  useLayoutEffect(() => {
-    if (field.current && text !== undefined && field.current.value !== text) field.current.value = text
-  }, [text])
-
-  const takeOver = useEffectEvent((input: HTMLTextAreaElement) => {
-    // Someone may have begun before the scripts started.
-    if (input.value && text === undefined) setDraft(topicId, input.value)
-    if (document.activeElement === input) return setFocusedId(topicId)
-    if (focusedId !== topicId) return
-
-    if (document.activeElement === document.body) focusAtEnd(input)
-    else setFocusedId(null)
-  })
-  useLayoutEffect(() => {
-    if (field.current) takeOver(field.current)
-  }, [])
-
-  return field
+  return { type: 'add-line', kind: 'takeaway', ...answer }
 }

@@ -13,7 +13,7 @@ type Answers = {
   drafts: Readonly<Record<Id, string>>
   /** The topic whose field has the focus. */
   focusedId: Id | null
-  /** The topics that screen readers need not be asked about: they were already, or it ended before the page loaded. */
+  /** The topics whose question was announced to screen readers, or that ended before the page loaded. */
   announcedIds: Set<Id>
   setDraft(topicId: Id, text: string): void
   setFocusedId(topicId: Id | null): void
@@ -50,7 +50,8 @@ const idIfDiscussed = ({ id, status }: TopicView) => (status === 'discussed' ? [
 /** Skips open topics, since a reloaded practice board starts over with the same ids. */
 function readStoredDrafts(who: string, topics: readonly TopicView[]): Answers['drafts'] {
   const started = topics.filter(({ status }) => status !== 'open')
-  return Object.fromEntries(started.map(({ id }) => [id, readTabDraft(draftKey(who, answerKey(id))) ?? '']))
+  const drafts = started.map(({ id }) => [id, readTabDraft(draftKey(who, answerKey(id)))])
+  return Object.fromEntries(drafts.filter(([, text]) => text))
 }
 
 export function useAnswers(): Answers {

@@ -6,7 +6,7 @@ import type { Id } from '#lib/board/model/state'
 import { isVisibleTakeaway } from '#lib/board/view/takeaways'
 import type { TopicView } from '#lib/board/view/view'
 
-export function hasTakeaway({ index }: BoardState, topicId: Id): boolean {
+function hasTakeaway({ index }: BoardState, topicId: Id): boolean {
   return index.linesOf.get(topicId)?.some(isVisibleTakeaway) ?? false
 }
 

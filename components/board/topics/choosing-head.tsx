@@ -85,6 +85,7 @@ function useChoosingTitle(isCollecting: boolean): string {
   const topicCount = useBoard((state) => votableTopicsOf(state).length)
   if (isCanceled) return t('Topics')
   if (isCollecting) return t('What should we talk about?')
+  // Unlike `hasTooFewTopics`, this is about picking: three of three topics are no choice either.
   if (count > 1 && topicCount <= count) return t('Pick your favorites')
 
   return t('{count, plural, one {Pick your favorite} other {Pick your # favorites}}', { count })

@@ -27,6 +27,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
   const prompt = useBoard(({ view }) => thumbVotePrompt(view))
   const rule = useBoard(({ view }) => thumbVoteRuleText(view))
   const hands = useBoard(({ view }) => view.counts.hands)
+  const promptWithRule = result ? null : `${prompt} ${rule}`
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
@@ -39,7 +40,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
         {result ?? t('Another sip?')}
       </h2>
-      <p className="wall-word">{realThumbs ? prompt : result ? null : `${prompt} ${rule}`}</p>
+      <p className="wall-word">{realThumbs ? prompt : promptWithRule}</p>
       <ul className={cx('wall-thumbs', result && 'counted')}>
         {thumbChoices().map(({ value, word }) => (
           <li key={value} className={cx('heading', `wall-thumb-${value}`, value === won && 'won')}>

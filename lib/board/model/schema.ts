@@ -174,7 +174,7 @@ export const boardCommand = z.discriminatedUnion(
       finishTopicId: id
         .exactOptional()
         .describe(
-          'The running topic, which ends if the board goes back to collecting or voting. Without it, and in a split room, a running topic refuses that.',
+          'The running topic to finish when going back to collecting or voting. Without it, or in a split room, that gets `topic-in-progress` while a topic runs.',
         ),
     }),
     plainCommand('reopen'),

@@ -4,7 +4,7 @@ import { type EventStatus, isPublishedEvent } from '#lib/events/rules-status'
 const HOUR_MS = 3_600_000
 
 /** A running board counts as a meeting for this long after the event's end. After that, it was just left open. */
-const OVERRUN_MS = 3 * HOUR_MS
+export const OVERRUN_MS = 3 * HOUR_MS
 
 /** How long a board must have had no command before it closes by itself. */
 const QUIET_MS = HOUR_MS

@@ -1,13 +1,13 @@
 import { SYSTEM_COMMANDS } from '#lib/board/decide/people'
 import type { Id } from '#lib/board/model/state'
-import { AUTO_CLOSE_PERIOD_MS, type AutoCloseFacts } from '#lib/board/rules/left-open'
+import { AUTO_CLOSE_PERIOD_MS, type AutoCloseFacts, OVERRUN_MS } from '#lib/board/rules/left-open'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { publishedEvents } from '#lib/events/rules-status'
 
-/** The open boards of events that ended recently. `isDueToAutoClose` decides about each. */
-export async function findOpenBoardsOfRecentEvents(tx: Tx): Promise<Id[]> {
+/** The open boards of events that ended between three hours and a week ago. `isDueToAutoClose` decides about each. */
+export async function findBoardsLeftOpen(tx: Tx): Promise<Id[]> {
   const now = await readDatabaseTime(tx)
-  const endsAt = { gte: new Date(now.getTime() - AUTO_CLOSE_PERIOD_MS), lte: now }
+  const endsAt = { gte: new Date(now.getTime() - AUTO_CLOSE_PERIOD_MS), lte: new Date(now.getTime() - OVERRUN_MS) }
 
   const boards = await tx.board.findMany({
     where: { stage: { not: 'closed' }, event: { ...publishedEvents, endsAt } },

@@ -44,7 +44,7 @@ async function aMeetingLeftOpen(ms: number) {
 
 const tomorrow = () => ({ startsAt: new Date(Date.now() + day), endsAt: new Date(Date.now() + day + hour) })
 
-const runSchedule = () => workers['close-forgotten-boards']({}, { attempt: 1, last: false })
+const runSchedule = () => workers['close-boards-left-open']({}, { attempt: 1, last: false })
 
 async function draftRecipients(): Promise<string[]> {
   await runDueJobs()

@@ -22,7 +22,7 @@ export async function* leftOpen({ world, earlier }: Evidence): AsyncIterable<Bre
 }
 
 /** What opening a board sends, in a participant's name. */
-const arrivals = ['join', 'admit-seat', 'claim-guest', 'attend', 'list']
+const arrivals = ['join', 'admit-seat', 'claim-guest', 'attend', 'list', 'set-done']
 
 async function isForgottenNow({ time }: World, { id, status, endsAt }: StoredEvent): Promise<boolean> {
   const sinceEnd = time - endsAt.getTime()

@@ -49,10 +49,11 @@ export async function setScene(site: Site, world: World, on: Stage): Promise<Set
   const moderate = (command: Record<string, unknown>) => run(world.cookies.organizer, command)
   const phase = on === 'voting' || on === 'closed' ? on : 'discussing'
   if (on !== 'collecting') await moderate({ type: 'set-phase', phase })
-  const discussed = on === 'topic' || on === 'paused' || on === 'up'
+  const discussed = on === 'topic' || on === 'paused' || on === 'up' || on === 'closed during topic'
   // The first timebox of a topic has the id of the command that started it.
   const timeboxId = discussed ? await moderate({ type: 'start-topic', topicId: theirs.topic }) : randomUUID()
   if (on === 'paused') await moderate({ type: 'pause-timebox', timeboxId })
+  if (on === 'closed during topic') await moderate({ type: 'set-phase', phase: 'closed' })
   if (on === 'up') await expect.poll(async () => (await lookAt(url)).round?.open, { intervals: [200] }).toBe(true)
   const common = { timeboxId, theirs: theirs.topic, theirLine: theirs.line }
   const somebodyId = (await lookAt(url, somebody)).me?.id ?? ''

@@ -14,8 +14,16 @@ export type Scene = {
   me: string
 }
 
-/** The state of the board: a phase, or the topic `theirs` is being discussed (`topic`), paused, or out of time (`up`). */
-export type Stage = 'closed' | 'collecting' | 'voting' | 'discussing' | 'topic' | 'paused' | 'up'
+/** The state of the board: a phase, or the topic `theirs` is being discussed (`topic`), paused, or out of time (`up`), or was when the board closed. */
+export type Stage =
+  | 'closed'
+  | 'collecting'
+  | 'voting'
+  | 'discussing'
+  | 'topic'
+  | 'paused'
+  | 'up'
+  | 'closed during topic'
 
 type Row = { cells: Cells; on?: Stage; send?: (scene: Scene) => Record<string, unknown> }
 
@@ -135,8 +143,8 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'set-takeaway': { cells: participants, on: 'closed', send: () => ({ text: 'Brew it longer.' }) },
   'remove-takeaway': { cells: `not-joined ${'no-such-line '.repeat(6)}`, on: 'closed' },
   'add-topic-takeaway': {
-    cells: `not-joined ${'not-discussed '.repeat(6)}`,
-    on: 'closed',
+    cells: participants,
+    on: 'closed during topic',
     send: ({ theirs }) => ({ topicId: theirs, text: 'Brew it longer.' }),
   },
   'drop-topic': { cells: moderators, on: 'closed', send: ({ theirs }) => ({ topicId: theirs }) },

@@ -42,7 +42,7 @@ export class Clock {
 
     // The schedule would run these within five minutes.
     await this.#site.rows(`SELECT graphile_worker.add_job('remind-guests')`)
-    await this.#site.rows(`SELECT graphile_worker.add_job('close-forgotten-boards')`)
+    await this.#site.rows(`SELECT graphile_worker.add_job('close-boards-left-open')`)
   }
 
   /** Skips ahead while the site runs and pages stay open. */

@@ -19,7 +19,7 @@ describe('while the board is open', () => {
   const extras = { photos: [], recordingUrl: null, slidesUrl: null, came: null }
   const draft = { status: 'draft', markdown: '', revision: 2, extras }
 
-  function shown(change: object): string {
+  function shown(change: object, isOver = true): string {
     const event = { id: 'may', slug: 'may' }
     const loaded = {
       event,
@@ -33,7 +33,7 @@ describe('while the board is open', () => {
       ...change,
     }
     const actions = { write: () => null, begin: () => null, closeBoard: () => null }
-    const props = { loaded, history: { resumed: null, versions: [] }, ...actions }
+    const props = { loaded, history: { resumed: null, versions: [] }, isOver, ...actions }
     return renderToStaticMarkup(
       createElement(NotesWorkspace, props as unknown as ComponentProps<typeof NotesWorkspace>),
     )
@@ -47,6 +47,11 @@ describe('while the board is open', () => {
 
     expect(firstForm).toMatch(/<button type="submit"[^>]*>Close the board/)
     expect(firstForm).not.toContain('<textarea')
+  })
+
+  it('asks before it closes the board of an event that is not over', () => {
+    expect(shown({ mayCloseBoard: true }, false)).toContain('Close the board?')
+    expect(shown({ mayCloseBoard: true })).not.toContain('Close the board?')
   })
 
   it.each([

@@ -89,10 +89,11 @@ function setScene(role: Role, on: Stage = 'collecting'): { table: Table; who: Wh
   const [myLine, theirLine] = [must(me, { ...note, text: 'Mine.' }), must(somebody, { ...note, text: 'Theirs.' })]
   if (on !== 'collecting')
     must(organizer, { type: 'set-phase', phase: on === 'voting' || on === 'closed' ? on : 'discussing' })
-  const discussed = on === 'topic' || on === 'paused' || on === 'up'
+  const discussed = on === 'topic' || on === 'paused' || on === 'up' || on === 'closed during topic'
   const timeboxId = discussed ? must(organizer, { type: 'start-topic', topicId: theirs }) : newId()
   if (on === 'paused') must(organizer, { type: 'pause-timebox', timeboxId })
   if (on === 'up') table.timeUp()
+  if (on === 'closed during topic') must(organizer, { type: 'set-phase', phase: 'closed' })
   const ids = { somebody: table.idOf(somebody), me: table.idOf(me) }
   return { table, who, scene: { timeboxId, mine, theirs, myLine, theirLine, ...ids } }
 }

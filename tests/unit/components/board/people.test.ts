@@ -15,7 +15,7 @@ function People({ absent }: { absent?: string[] }): ReactNode {
 it('marks who is away, and tells two guests with the same name apart, also in the button for their actions', () => {
   const board = act(aBoard(), site, { type: 'join', participantId: 'two', personId: null, name: 'Ana' })
   const list = (absent?: string[]) => drawn(board, 'mo', createElement(People, absent ? { absent } : {}))
-  expect(wordsOf(list())).not.toContain('away')
+  expect(wordsOf(list())).not.toContain('Away')
   const words = wordsOf(list(['bo', 'two']))
   expect(words).toContain('Ana (guest) Same name Bo')
   expect(words).toContain('Bo Away')

@@ -4,10 +4,8 @@ import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
 import { ClosingRound } from '#components/board/closing/closing-round.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { EndedTopicNote } from '#components/board/takeaway/ended-topic-note.tsx'
-import { sendAnswer } from '#components/board/takeaway/send-answer.ts'
 import { closingPileOf, endedTopicOf } from '#components/board/takeaway/topics-to-ask-about.ts'
 import type { Board, Settings } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 import { storeOf } from './stores.ts'
@@ -114,22 +112,4 @@ describe('the closing round', () => {
     expect(words('ana', end + minutes(25 * 60))).not.toContain(question)
     expect(words(null, end)).not.toContain(question)
   })
-})
-
-it('sends an answer again if the board closed while it was on its way, and only then', async () => {
-  async function sentTypes(boardOnArrival: Board): Promise<string[]> {
-    const store = storeOf('ana', onNaps())
-    const types: string[] = []
-    const run = async ({ type }: { type: string }) => {
-      types.push(type)
-      store.applySnapshot(viewBoard(boardOnArrival, 'participant'))
-      return { ok: false, refusal: { code: 'refused', message: 'No' } } as const
-    }
-
-    await sendAnswer({ run, store }, { topicId: 'tea', text: 'Green' }, 'answer')
-    return types
-  }
-
-  expect(await sentTypes(close(onNaps()))).toEqual(['add-line', 'add-topic-takeaway'])
-  expect(await sentTypes(onNaps())).toEqual(['add-line'])
 })

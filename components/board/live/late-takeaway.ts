@@ -1,0 +1,10 @@
+import type { BoardCommand } from '#lib/board/model/schema'
+import type { Refusal } from './command-outbox.ts'
+
+/** The command that still saves a takeaway if the board closed while it was on its way. Null for any other refusal. */
+export function lateTakeawayCommandOf(command: BoardCommand, { code }: Refusal): BoardCommand | null {
+  if (code !== 'board-closed' || command.type !== 'add-line' || command.kind !== 'takeaway') return null
+
+  const { id, topicId, text } = command
+  return { id, type: 'add-topic-takeaway', topicId, text }
+}
