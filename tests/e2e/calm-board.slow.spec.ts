@@ -478,6 +478,14 @@ test('an answer that is left empty gives way, and one that is on its way outlast
   boardHasClosed.resolve()
 
   await expect.poll(board.saved).toMatchObject({ lines: [{ topicId: nextId, kind: 'takeaway', text: 'After lunch' }] })
+
+  await test.step('leaving the next field empty moves no button below it', async () => {
+    await page.getByLabel('What’s your takeaway?').fill('A good hour')
+    await answerField(page).click()
+    await button(page, 'Add takeaway').click()
+    await expect.poll(board.saved).toMatchObject({ closing: [{ text: 'A good hour' }] })
+  })
+
   await answerField(page).fill('Green wins')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await board.saved()).lines.at(-1)).toMatchObject({ topicId, text: 'Green wins' })

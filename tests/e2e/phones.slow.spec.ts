@@ -183,7 +183,7 @@ test('a moderator has menus, keys and thumbs with what iOS 16.4 offers', async (
   const shorten = page.getByRole('button', { name: 'Take off a minute' })
   await page.getByRole('button', { name: 'Timer', exact: true }).tap()
   await expect(shorten).toBeInViewport({ ratio: 1 })
-  await page.getByRole('heading', { level: 1 }).tap()
+  await page.locator('.board-name').tap()
   await expect(shorten).toBeHidden()
   await page.keyboard.press('h')
   await expect(page.getByRole('status')).toContainText('You’re next')

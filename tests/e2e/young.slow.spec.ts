@@ -3,7 +3,7 @@ import { paths } from '#lib/paths'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
+import { type Evening, test } from '#tests/e2e/evening/setup'
 import { answerField, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { youngReadme } from '#tests/e2e/support/young-community'
@@ -84,7 +84,7 @@ test('a young community’s site speaks with its own words', async ({ evening })
   await test.step('an event without topics offers ideas, which only fill in the form', async () => {
     await laptop.goto('/organize/events/new')
     await laptop.getByLabel('Title').fill('Breakfast #04')
-    await laptop.getByLabel('Date').fill(secondThursdayOf('02'))
+    await laptop.getByLabel('Date').fill(secondThursdayOf('01'))
     await laptop.getByLabel('Start', { exact: true }).fill('08:00')
     await laptop.getByLabel('End', { exact: true }).fill('09:00')
     await laptop.getByLabel('Format').selectOption('Online')
@@ -114,10 +114,11 @@ test('a young community’s site speaks with its own words', async ({ evening })
 /** Ana proposes, votes and writes. Bo only listens until the next morning. */
 type Three = { evening: Evening; olga: Person; ana: Page; bo: Page; boardPath: string }
 
+const onEventDay = (time: string) => new Date(`${secondThursdayOf('01')}T${time}Z`)
 const [backups, replicas] = ['Backups & "restores"', 'How far may a replica lag?']
 
 async function meetAsThree({ evening, olga: { laptop }, ana, bo, boardPath }: Three) {
-  await evening.clock.startDay(tonight('08:05'))
+  await evening.clock.startDay(onEventDay('08:05'))
   for (const [name, phone] of Object.entries({ Ana: ana, Bo: bo })) {
     await phone.goto(boardPath)
     await joinBoardAs(phone, name)
@@ -144,9 +145,9 @@ async function forgetToClose({ evening, olga, ana, bo, boardPath }: Three) {
   const eventId = await eventIdOf(olga.laptop)
   for (const device of [olga.laptop, ana, bo]) await device.goto('about:blank')
 
-  await evening.clock.startDay(new Date(+tonight('07:00') + 86_400_000))
+  await evening.clock.startDay(new Date(+onEventDay('07:00') + 86_400_000))
   await olga.mail(/^Draft of the notes/)
-  await expectDraft(olga.laptop, eventId).toMatch(/Restore one every Friday.*replica lag\?\s+1 vote, 5 minutes/s)
+  await expectDraft(olga.laptop, eventId).toMatch(/Restore one every Friday.*replica lag\?\s+\*1 vote, 5 minutes/s)
 
   await bo.goto(boardPath)
   await expect(answerField(bo)).toHaveAccessibleName(`What should we remember? ${replicas}`)

@@ -1,7 +1,7 @@
 'use client'
 
 import { Pencil } from 'lucide'
-import { type FocusEvent, type FormEvent, type ReactNode, useId, useRef } from 'react'
+import { type FocusEvent, type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
@@ -24,17 +24,23 @@ type Props = {
   /** The id of the element with the topic's title. */
   titleId: string
   isInUse: boolean
+  /** Called when the answer leaves the field. */
+  onSend?: (() => void) | undefined
   onSaved?: (() => void) | undefined
 }
 
 /** The question, and the field for its answer. If saving fails, the text comes back. */
-export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): ReactNode {
+export function AnswerForm({ topicId, titleId, isInUse, onSend, onSaved }: Props): ReactNode {
   const live = useBoardLive()
   const { drafts, setDraft, setFocusedId } = useAnswers()
   const field = useRef<HTMLTextAreaElement>(null)
   const id = useId()
   useDraftInField(field, topicId)
   useHandOverFocus(field, topicId)
+
+  // The button and the hint stay after a blur, or what is below them would move in the middle of a press.
+  const [wasFocused, setWasFocused] = useState(false)
+  const showsButton = isInUse || wasFocused
 
   const text = drafts[topicId] ?? ''
   const place = answerKey(topicId)
@@ -46,6 +52,11 @@ export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): React
   function openField(): void {
     flushSync(() => setFocusedId(topicId))
     field.current?.focus()
+  }
+
+  function handleFocus(): void {
+    setFocusedId(topicId)
+    setWasFocused(true)
   }
 
   function handleInput(): void {
@@ -66,6 +77,7 @@ export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): React
 
     setDraft(topicId, '')
     setFocusedId(null)
+    onSend?.()
     const outcome = await live.run(answerCommandOf(live.store.get(), { topicId, text: text.trim() }), place)
     if (!outcome.ok) return setDraft(topicId, text)
 
@@ -105,17 +117,17 @@ export function AnswerForm({ topicId, titleId, isInUse, onSaved }: Props): React
           aria-labelledby={`${id}question ${titleId}`}
           aria-invalid={error ? true : undefined}
           aria-describedby={`${id}hint`}
-          onFocus={() => setFocusedId(topicId)}
+          onFocus={handleFocus}
         />
         <Icon of={Pencil} size={18} />
       </div>
       {error ? <RefusalText id={`${id}hint`}>{error}</RefusalText> : null}
-      {isInUse ? (
+      {showsButton ? (
         <SendButton variant="secondary" busy={false}>
           {t('Add')}
         </SendButton>
       ) : null}
-      {error ? null : <NoteVisibilityHint id={`${id}hint`} hidden={!isInUse} />}
+      {error ? null : <NoteVisibilityHint id={`${id}hint`} hidden={!showsButton} />}
     </form>
   )
 }

@@ -1,9 +1,10 @@
 'use client'
 
-import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { currentThumbVoteOf } from '#components/board/live/thumb-vote-state.ts'
+import type { Id } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { useBegunTopic } from './answers-context.tsx'
 import { TakeawayNote } from './takeaway-note.tsx'
@@ -20,11 +21,28 @@ function momentOf(state: BoardState): Moment {
 /** During the discussion: the note of the topic that ended last, or of the one that the viewer is still answering. */
 export function EndedTopicNote(): ReactNode {
   const ended = useBoard(endedTopicOf)
-  const topic = useBegunTopic() ?? ended
-  return topic ? <PlacedNote key={topic.id} topic={topic} /> : null
+  const [answered, setAnsweredId] = useJustAnsweredTopic()
+  const topic = useBegunTopic() ?? answered ?? ended
+  return topic ? <PlacedNote key={topic.id} topic={topic} onSend={() => setAnsweredId(topic.id)} /> : null
 }
 
-function PlacedNote({ topic }: { topic: TopicView }): ReactNode {
+const showAnswerMs = 4_000
+
+/** Keeps a topic for a moment, so that its writer sees the answer on it even if a later topic has ended. */
+function useJustAnsweredTopic(): [TopicView | undefined, (topicId: Id) => void] {
+  const [topicId, setTopicId] = useState<Id | null>(null)
+
+  useEffect(() => {
+    if (!topicId) return
+
+    const timer = setTimeout(() => setTopicId(null), showAnswerMs)
+    return () => clearTimeout(timer)
+  }, [topicId])
+
+  return [useBoard(({ index }) => index.topics.get(topicId ?? '')), setTopicId]
+}
+
+function PlacedNote({ topic, onSend }: { topic: TopicView; onSend: () => void }): ReactNode {
   const moment = useBoard(momentOf)
   const note = useRef<HTMLDivElement>(null)
 
@@ -48,7 +66,7 @@ function PlacedNote({ topic }: { topic: TopicView }): ReactNode {
     note.current.scrollIntoView({ block: 'nearest', behavior: 'instant' })
   }, [moment])
 
-  return <TakeawayNote ref={note} topic={topic} className={`ended-topic ${moment}`} />
+  return <TakeawayNote ref={note} topic={topic} className={`ended-topic ${moment}`} onSend={onSend} />
 }
 
 const heightProperty = '--ended-topic-height'

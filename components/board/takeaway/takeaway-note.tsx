@@ -17,10 +17,16 @@ import { directionOf } from '#lib/unicode'
 import { AnswerForm } from './answer-form.tsx'
 import { useAnswers, useBegunIds } from './answers-context.tsx'
 
-type Props = { topic: TopicView; className?: string; ref?: Ref<HTMLDivElement>; onSaved?: () => void }
+type Props = {
+  topic: TopicView
+  className?: string
+  ref?: Ref<HTMLDivElement>
+  onSend?: () => void
+  onSaved?: () => void
+}
 
 /** A topic's sticky note, which asks for its takeaway or shows it. Give it the topic's id as its key. */
-export function TakeawayNote({ topic, className, ref, onSaved }: Props): ReactNode {
+export function TakeawayNote({ topic, className, ref, onSend, onSaved }: Props): ReactNode {
   const answers = useBoard((state) => answersToShowOf(state, topic.id), haveSameItems)
   const isInUse = useBegunIds().includes(topic.id)
   const titleId = useId()
@@ -38,7 +44,7 @@ export function TakeawayNote({ topic, className, ref, onSaved }: Props): ReactNo
       </p>
       {asks ? (
         <>
-          <AnswerForm topicId={topic.id} titleId={titleId} isInUse={isInUse} onSaved={onSaved} />
+          <AnswerForm topicId={topic.id} titleId={titleId} isInUse={isInUse} onSend={onSend} onSaved={onSaved} />
           <VoteByKeyboardHint />
         </>
       ) : (

@@ -35,7 +35,8 @@ export function UnansweredTopics({ asks }: { asks: boolean }): ReactNode {
   }
 
   return (
-    <div className="unanswered-topics needs-script">
+    // Gets the focus after an answer, so that Tab leads to the next topic.
+    <div id="unanswered-topics" data-home="unanswered-topics" tabIndex={-1} className="unanswered-topics needs-script">
       {behind
         .slice(0, maxTitlesBehind)
         .toReversed()

@@ -109,7 +109,7 @@ function NextTopicOnWall({ children }: { children?: ReactNode }): ReactNode {
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   return (
     <>
-      <ColumnHeading title={t('Up next')} />
+      {next ? <ColumnHeading title={t('Up next')} /> : <span />}
       <WallTitle title={next?.title ?? (othersTalk ? t('No topics are left.') : t('We’ve covered everything.'))} />
       {children}
       <p className="wall-word">{from ?? (next?.introduced ? t('Someone will introduce it.') : null)}</p>

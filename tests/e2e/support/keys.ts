@@ -25,13 +25,15 @@ export function keyboard(page: Page) {
         ''
       // The editor's frame has its outline.
       const { outlineStyle, outlineWidth } = getComputedStyle(element.closest('.cm-editor') ?? element)
-      const alike = [...document.querySelectorAll(element.tagName)].indexOf(element)
+      // Not its place in the page, which changes as buttons come and go.
+      const marked: HTMLElement & { stopKey?: string } = element
+      marked.stopKey ??= String(Math.random())
       return {
         name: (name || (written ?? '')).replace(/\s+/g, ' ').trim(),
         role: element.getAttribute('role') ?? element.tagName.toLowerCase(),
         seen: outlineStyle !== 'none' && Number.parseFloat(outlineWidth) >= 2,
         byScript: element.getAttribute('tabindex') === '-1',
-        key: `${element.tagName} ${alike}`,
+        key: marked.stopKey,
       }
     })
 

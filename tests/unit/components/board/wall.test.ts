@@ -251,6 +251,7 @@ it('shows takeaways under Discussed, where only the latest topic asks', () => {
   expect(wordsOf(wall(onNaps))).toContain(`Discussed 1 Tea ${question}`)
   expect(wordsOf(wall(withNotesOnTea(onNaps)))).toMatch(/Discussed 1 Tea Sip 3$/)
   expect(wordsOf(wall(finishTea(onNaps)))).toMatch(/Just discussed Naps What should .* Discussed 2 Tea$/)
+  expect(wordsOf(wall(finishTea(onNaps)))).toContain('on your phone We’ve covered everything.')
   expect(wall(withNotesOnTea(discussingTea()))).not.toContain('Sip')
 })
 
