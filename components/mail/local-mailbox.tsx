@@ -87,8 +87,12 @@ function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
       {mail.attachments.map(({ filename, contentType, content }) => (
         <details key={filename} className="fold min-w-0">
           <summary>{t('Attachment: {filename}', { filename })}</summary>
-          <p className="fact text-muted">{contentType}</p>
-          <pre className="mt-2 whitespace-pre-wrap font-mono text-fine wrap-anywhere">{content}</pre>
+          <p className="fact text-muted">
+            <code>{contentType}</code>
+          </p>
+          <pre className="mt-2 whitespace-pre-wrap font-mono text-fine wrap-anywhere">
+            <code>{content}</code>
+          </pre>
         </details>
       ))}
     </section>

@@ -12,6 +12,7 @@ import { boardStates, eventStates, linkStates } from '#tests/pictures/states'
 import { formStates } from '#tests/pictures/states-forms'
 import { organizeStates } from '#tests/pictures/states-organize'
 import { brokenWordFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { haltTimedJobs } from '#tests/support/sites/halt-timed-jobs'
 import { knowSite } from '#tests/support/sites/known'
 import { OwnSite } from '#tests/support/sites/own-site'
 import { addressesFor, type Known, type Looker } from '#tests/support/sites/pages'
@@ -226,6 +227,8 @@ test('after a switch of language, no page has English words, overflows a phone o
 }) => {
   // About 200 pages, on cores that other tests share.
   test.slow()
+  // The schedule would put a calendar invite into the mailbox at any moment, perhaps still in English.
+  await haltTimedJobs(site)
   const database = await site.database()
   const db = new Client({ connectionString: database.url })
   await db.connect()
