@@ -71,6 +71,7 @@ const actionLabels = perLanguage(
     'token-revoked': tIn('audit log', 'revoked an access token'),
     'logo-saved': tIn('audit log', 'changed the logo'),
     'logo-removed': tIn('audit log', 'removed the logo'),
+    'board-closed': tIn('audit log', 'closed the board'),
     'notes-begun': tIn('audit log', 'started the notes'),
     'notes-saved': tIn('audit log', 'saved the notes'),
     'notes-published': tIn('audit log', 'published the notes'),

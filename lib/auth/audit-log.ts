@@ -72,6 +72,7 @@ export type AuditActions = {
   'token-revoked': { subject: 'site' }
   'logo-saved': { subject: 'site' }
   'logo-removed': { subject: 'site' }
+  'board-closed': { subject: 'event' }
   'notes-begun': { subject: 'notes' }
   'notes-saved': { subject: 'notes' }
   'notes-published': { subject: 'notes' }

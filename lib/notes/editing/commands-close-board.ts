@@ -1,4 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { closeBoardAsModerator } from '#lib/board/commands-close'
 import { refuse } from '#lib/board/model/refusals'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -33,5 +34,6 @@ async function closeRunningBoard(tx: Tx, actor: Actor, eventId: string): Promise
   if (!waitsForBoard(start)) return start
 
   await closeBoardAsModerator(tx, eventId, actor.id)
+  await recordAuditEntry(tx, actor, { act: 'board-closed', subject: 'event', subjectId: eventId })
   return ok(null)
 }

@@ -28,6 +28,7 @@ import {
   skipSeriesDate,
 } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 import { addPerson } from '#lib/import/people/commands-add-person'
 import {
@@ -38,6 +39,7 @@ import {
   unblockEmailAddress,
 } from '#lib/mail/commands'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
+import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import { setPersonTags } from '#lib/people/manage/commands-person-tags'
@@ -414,6 +416,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await aSite()
     valued(await saveLogo(await aMember('Ole', 'organizer'), png))
     return { run: removeLogo, act: 'logo-removed', subjectId: null, again: 'ok' }
+  },
+  closeBoardForNotes: async () => {
+    const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
+    await createBoardIfMissing(db(), id, true)
+    await db().board.update({ where: { id }, data: { stage: 'running', phase: 'discussing' } })
+    return { run: (actor) => closeBoardForNotes(actor, id), act: 'board-closed', subjectId: id, again: 'ok' }
   },
   startNotes: async () => {
     const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
