@@ -3,6 +3,8 @@ import { guestTopics } from '#lib/board/commands-carry-over'
 import { closeBoardsLeftOpen } from '#lib/board/commands-close'
 import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { transaction } from '#lib/db/client'
+import { updateQuietSeries } from '#lib/events/breaks/commands-quiet'
+import { quietSeriesMails } from '#lib/events/breaks/mail'
 import { changeMails, mergedSeriesMail } from '#lib/events/changes/mail'
 import { invitedMails } from '#lib/events/changes/mail-to-invitees'
 import { guestMails } from '#lib/events/guests/mail'
@@ -61,6 +63,7 @@ export const mailTemplates: MailTemplates = {
   ...alertMails,
   ...eventMails,
   ...seriesMails,
+  ...quietSeriesMails,
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
@@ -96,8 +99,9 @@ export const workers: Workers = {
   'reconcile-seats': ({ eventId }) => transaction((tx) => fillFreeSeatsFromWaitlist(tx, eventId)),
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
-  'extend-series': () => createMissingEventsOfAllSeries(),
-  'remind-guests': () => sendDueInvitationsAndReminders(),
+  // Both look for quiet series first, since either may be the first job to run after downtime.
+  'extend-series': () => updateQuietSeries().then(createMissingEventsOfAllSeries),
+  'remind-guests': () => updateQuietSeries().then(sendDueInvitationsAndReminders),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'send-webhook': ({ deliveryId }, attempt) => deliverWebhookMessage(deliveryId, attempt),
   'render-texts': () => rerenderAllStoredMarkdown(),

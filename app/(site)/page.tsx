@@ -22,6 +22,7 @@ import { timeZoneOfActor } from '#lib/auth/actor'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
+import { getIsOnBreak } from '#lib/events/breaks/queries'
 import { getUpcomingEventsAfter } from '#lib/events/lists/queries'
 import { coverWithoutEvent } from '#lib/events/pictures/view'
 import { getJoinOption } from '#lib/events/rsvp/join-option'
@@ -79,7 +80,7 @@ export default async function HomePage(): Promise<ReactNode> {
               <NextEventButtons next={next} state={state} later={later} board={board} join={join} />
             </NextEvent>
           ) : (
-            <NoNextEvent site={site}>
+            <NoNextEvent site={site} isOnBreak={await getIsOnBreak(actor)}>
               <SubscribePrompt subscribed={subscribed} source="home" />
             </NoNextEvent>
           )

@@ -2,14 +2,34 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import { z } from 'zod'
+import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { stillMeetingAnswer } from '#lib/events/breaks/api'
+import { takeSeriesBreak } from '#lib/events/breaks/commands'
+import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { hideSetupChecklist } from '#lib/sample/setup-checklist'
+import { id } from '#lib/text'
 
 export async function hideChecklist(): Promise<FormState> {
   const hidden = await runAction(hideSetupChecklist)
   if (!hidden.ok) return { failure: hidden.failure, values: {} }
   refresh()
   redirect(paths.organize())
+}
+
+/** Answers “Are you still meeting?” about a series. */
+export async function answerStillMeeting(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, z.object({ id, answer: stillMeetingAnswer }), {
+    command: (actor, { id, answer }) =>
+      answer === 'carry-on' ? carryOnSeries(actor, id) : takeSeriesBreak(actor, id, { emailInvited: true }),
+    done: ({ id, answer }) =>
+      redirectWithConfirmation(
+        paths.organizeSeries(id),
+        answer === 'carry-on' ? 'series-goes-on' : 'series-break-taken',
+      ),
+  })
 }

@@ -13,6 +13,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { getQuietSeries } from '#lib/events/breaks/queries'
 import { getToDos, getTopicToDos } from '#lib/events/organize/organizer-to-dos'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -25,6 +26,7 @@ import { countLinksToReview } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
+import { answerStillMeeting } from './actions.ts'
 import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
@@ -44,9 +46,10 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
         page: wanted,
       }),
     )
-  const [next, problems, toDos, topicToDos, suggestions, actions, turnout] = await Promise.all([
+  const [next, problems, quietSeries, toDos, topicToDos, suggestions, actions, turnout] = await Promise.all([
     getNextEvent(actor).then(async (view) => view && { view, event: await getEventWithGuestCounts(actor, view.id) }),
     getHealthProblems(actor),
+    getQuietSeries(actor),
     getToDos(actor),
     getTopicToDos(actor, readTopicTeaser),
     countLinksToReview(actor),
@@ -81,7 +84,13 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
               <p className="text-muted">{t('No event is coming up. Once you publish one, its numbers show here.')}</p>
             </Card>
           )}
-          <ToDoList problems={problems} toDos={[...toDos, ...topicToDos]} suggestions={suggestions}>
+          <ToDoList
+            problems={problems}
+            quietSeries={quietSeries}
+            answerStillMeeting={answerStillMeeting}
+            toDos={[...toDos, ...topicToDos]}
+            suggestions={suggestions}
+          >
             {actions.length > 0 ? (
               <OpenActionItems
                 actions={actions}

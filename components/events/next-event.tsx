@@ -70,14 +70,16 @@ function GuestsOrHosts({ event, site, gathering: { names, showsAvatars } }: Peop
   )
 }
 
+type NoNextEventProps = { site: SiteView; isOnBreak: boolean; children: ReactNode }
+
 /** Replaces the next event's card while none is scheduled. `children` let visitors subscribe to invitations. */
-export function NoNextEvent({ site, children }: { site: SiteView; children: ReactNode }): ReactNode {
+export function NoNextEvent({ site, isOnBreak, children }: NoNextEventProps): ReactNode {
   return (
     <div className="@container">
       <Card as="section" className="next-event">
         <EventCover event={coverWithoutEvent(site.accent)} shape="card" />
         <div className="justify-center">
-          <h2>{t('Be the first to know')}</h2>
+          <h2>{isOnBreak ? t('We’re taking a break') : t('Be the first to know')}</h2>
           <HostedBy site={site} showsAvatars remark={t('No date yet')} />
           {children}
         </div>

@@ -33,6 +33,7 @@ const mailKindLabels = perLanguage(
     'event-reminder': t('Reminder'),
     'organizer-invited': t('Organizer’s calendar invite'),
     'organizer-uninvited': t('Organizer’s invite canceled'),
+    'series-quiet': t('Are you still meeting?'),
     'invitation-due': t('Notice before an invitation'),
     'role-reminder': t('Reminder of a role'),
     'event-thanks': t('Thank-you'),

@@ -24,6 +24,8 @@ const successMessages = perLanguage(() => ({
   'withdrawn-stopped': t('Unpublished. Only organizers can see it now. Your scheduled messages are drafts again.'),
   'series-created': t('Series created. Its first events are below.'),
   'series-saved': t('Series saved.'),
+  'series-break-taken': t('Your break has begun.'),
+  'series-goes-on': t('The series goes on. Its next dates are below.'),
   'series-ended': t('Series ended.'),
   deleted: t('Deleted.'),
   'date-skipped': t('Skipped. There’s no event on that date. Restore brings it back as it was.'),

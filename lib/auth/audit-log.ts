@@ -25,6 +25,9 @@ export type AuditActions = {
   'series-deleted': { subject: 'series' }
   'series-created': { subject: 'series' }
   'series-edited': { subject: 'series' }
+  'series-break-taken': { subject: 'series' }
+  'series-resumed': { subject: 'series' }
+  'series-carried-on': { subject: 'series' }
   'series-date-skipped': { subject: 'series' }
   'series-date-restored': { subject: 'series' }
   'guest-checked-in': { subject: 'event'; detail: { personId: string; came: boolean } }

@@ -8,6 +8,7 @@ export type TokenPurpose =
   | 'join'
   | 'future-events'
   | 'undo-series'
+  | 'still-meeting'
   | 'sign-in'
   | 'address-from'
   | 'address-to'

@@ -85,6 +85,7 @@ export type MailPayloads = {
   'organizer-uninvited': { eventId: string; sequence: number }
   /** Tells an organizer that subscribers will soon be invited automatically. */
   'invitation-due': { eventId: string }
+  'series-quiet': { seriesId: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }

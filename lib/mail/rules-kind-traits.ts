@@ -53,6 +53,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'organizer-invited': ['discarded-after-local-mode'],
   'organizer-uninvited': ['discarded-after-local-mode'],
   'invitation-due': ['discarded-after-local-mode'],
+  'series-quiet': ['discarded-after-local-mode'],
   'event-thanks': [],
   'notes-request': ['requested', 'address-specific'],
   'notes-sent': [],

@@ -6,7 +6,8 @@ import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { createSeries, lockSeriesAndEvents } from '#lib/events/recurrence/store'
 import { mergeSettings } from '#lib/events/rules-event-row'
-import { createMissingSeriesEvents, upcomingDays } from '#lib/events/series/commands-create-events'
+import { upcomingDays } from '#lib/events/series/activity'
+import { createMissingSeriesEvents } from '#lib/events/series/commands-create-events'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
@@ -53,11 +54,9 @@ export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Prom
     if ((await readSite(tx))?.stage !== 'sample') return
     const existing = (await lockSeriesAndEvents(tx, seriesId))?.series
     if (!existing && (await store.hasUpcomingEvent(tx, now))) return
-    const made = await createMissingSeriesEvents(
-      tx,
-      existing ?? (await createSampleSeries(tx, new Date(now.getTime() + minLeadTimeMs))),
-      now,
-    )
+    const series = existing ?? (await createSampleSeries(tx, new Date(now.getTime() + minLeadTimeMs)))
+    // The sample never meets, and still needs dates for someone who tries it months later.
+    const made = await createMissingSeriesEvents(tx, { ...series, quietSince: null }, now)
     const [next, ...later] = await store.listUpcomingSeriesEvents(tx, seriesId, now)
     if (!next) return
     const added = later.filter(({ id }) => made.includes(id))

@@ -32,6 +32,7 @@ const buttonsOfPages: Record<string, string[]> = {
   rsvp: ['main .button', 'main form:has([value=cancel]) > .button'],
   seat: ['.board-seat .button'],
   'sign-in': ['main .button'],
+  'still-meeting': ['main [value=carry-on]', 'main [value=take-break]'],
   subscribe: ['main .button'],
   'undo-series': ['main .button'],
   unsubscribe: ['main .button'],

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { atLatest, atUpcoming, type Step, weighted } from '#tests/season/step'
 import * as accounts from '#tests/season/steps-accounts'
 import * as board from '#tests/season/steps-board'
+import * as breaks from '#tests/season/steps-breaks'
 import * as door from '#tests/season/steps-door'
 import * as guests from '#tests/season/steps-guests'
 import * as invitations from '#tests/season/steps-invitations'
@@ -267,6 +268,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     membersOnly.closeForAMoment,
     fullRoom,
     forgottenBoard,
+    inOrder(breaks.takeBreak, breaks.resume, breaks.didNotHappen, breaks.fallSilent),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

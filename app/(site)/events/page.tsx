@@ -18,6 +18,7 @@ import { timeZoneOfActor, visitor } from '#lib/auth/actor'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
+import { getIsOnBreak } from '#lib/events/breaks/queries'
 import { getEventsPage } from '#lib/events/lists/queries'
 import { coverWithoutEvent } from '#lib/events/pictures/view'
 import { getJoinOption } from '#lib/events/rsvp/join-option'
@@ -79,7 +80,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
           />
         </NextEvent>
       ) : isFirstPage ? (
-        <NoNextEvent site={site}>
+        <NoNextEvent site={site} isOnBreak={await getIsOnBreak(actor)}>
           <ButtonLink href={paths.subscribe()} className="sm:self-start">
             {t('Invite me to future events')}
           </ButtonLink>

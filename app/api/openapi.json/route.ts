@@ -1,4 +1,5 @@
 import * as board from '#lib/board/api'
+import * as breaks from '#lib/events/breaks/api'
 import * as checkIn from '#lib/events/check-in/api'
 import * as eventsForOrganizers from '#lib/events/edit/api'
 import * as announcements from '#lib/events/invitations/api'
@@ -39,6 +40,7 @@ const operations = {
   ...eventRoles,
   ...join,
   ...futureEvents,
+  ...breaks,
   ...pictures,
   ...board,
   ...people,

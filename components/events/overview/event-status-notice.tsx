@@ -7,6 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { RemovalPreview } from '#lib/events/changes/queries'
 import type { Confirmation } from '#lib/events/changes/view'
 import type { ManagedEvent } from '#lib/events/pages/queries'
 import { paths } from '#lib/paths'
@@ -92,12 +93,12 @@ type CancelOrDeleteEventProps = {
   event: ManagedEvent
   past: boolean
   /** The consequences of unpublishing or deleting the event, or the reason why that isn't allowed. */
-  removing: Result<Confirmation>
+  removing: Result<RemovalPreview>
   withdraw: FormAction
   remove: FormAction
 }
 
-/** Controls to cancel a published event, to unpublish it if no one has RSVP’d or was invited, or to delete a draft. */
+/** Controls to cancel or unpublish a published event, or to delete a draft. */
 export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }: CancelOrDeleteEventProps): ReactNode {
   if (event.status === 'draft')
     return removing.ok ? (
@@ -118,6 +119,9 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
     ) : (
       <p className="mt-12 max-w-[46rem] text-muted">{removing.failure.message}</p>
     )
+  if (event.status === 'published' && removing.ok && removing.value.didNotHappen)
+    return <DidNotHappenForm eventId={event.id} withdraw={withdraw} />
+
   const who = expectedGuestsText(countExpectedGuests(event.parties))
   if (event.status !== 'published' || (past && !removing.ok)) return null
   return (
@@ -157,5 +161,22 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
         )}
       </div>
     </details>
+  )
+}
+
+function DidNotHappenForm({ eventId, withdraw }: { eventId: string; withdraw: FormAction }): ReactNode {
+  return (
+    <SingleButtonForm
+      action={withdraw}
+      fields={{ id: eventId }}
+      className="mt-8 grid max-w-[46rem] justify-items-start gap-3"
+    >
+      <p className="text-muted">
+        {t(
+          'Didn’t meet? Take this event off the site and out of all counts. No one gets an email, and Publish undoes it.',
+        )}
+      </p>
+      <SubmitButton variant="secondary">{t('It didn’t happen')}</SubmitButton>
+    </SingleButtonForm>
   )
 }

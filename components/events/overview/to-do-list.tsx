@@ -2,10 +2,13 @@ import { ChevronRight } from 'lucide'
 import type { ReactNode } from 'react'
 import { acceptTopicsLabel, sendTopicsLabel } from '#components/events/messages/announcement-texts.ts'
 import { answerModeratorOfferLabel, findModeratorsLabel } from '#components/events/roles/moderation.tsx'
+import { StillMeetingNotice } from '#components/events/series/still-meeting.tsx'
 import { FailedHealthChecks } from '#components/health/failed-health-checks.tsx'
+import type { FormAction } from '#components/organize/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { QuietSeries } from '#lib/events/breaks/queries'
 import type { ToDo } from '#lib/events/organize/organizer-to-dos'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
@@ -40,6 +43,8 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
 
 type Props = {
   problems: readonly Problem[]
+  quietSeries: readonly QuietSeries[]
+  answerStillMeeting: FormAction
   toDos: readonly ToDo[]
   /** How many suggestions for the library await review. */
   suggestions: number
@@ -47,7 +52,14 @@ type Props = {
 }
 
 /** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
-export function ToDoList({ problems, toDos, suggestions, children }: Props): ReactNode {
+export function ToDoList({
+  problems,
+  quietSeries,
+  answerStillMeeting,
+  toDos,
+  suggestions,
+  children,
+}: Props): ReactNode {
   const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
   if (suggestions > 0)
     rows.push([
@@ -59,6 +71,9 @@ export function ToDoList({ problems, toDos, suggestions, children }: Props): Rea
     <Card as="section" className="mb-5">
       <h2 className="mb-1 text-lead">{t('To do')}</h2>
       <FailedHealthChecks problems={problems} />
+      {quietSeries.map((series) => (
+        <StillMeetingNotice key={series.id} series={series} answer={answerStillMeeting} />
+      ))}
       {rows.length > 0 ? (
         <ul className="divide-y divide-line">
           {rows.map(([words, href, title]) => (
@@ -77,7 +92,7 @@ export function ToDoList({ problems, toDos, suggestions, children }: Props): Rea
             </li>
           ))}
         </ul>
-      ) : children || problems.length > 0 ? null : (
+      ) : children || problems.length + quietSeries.length > 0 ? null : (
         <p className="text-muted">{t('You’re all caught up.')}</p>
       )}
       {children}

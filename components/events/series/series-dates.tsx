@@ -24,14 +24,25 @@ type SeriesDatesProps = {
   now: Date
   skip: FormAction
   restore: FormAction
+  hasEnded: boolean
 }
 
-export function SeriesDates({ seriesId, dates, moderation, now, skip, restore }: SeriesDatesProps): ReactNode {
+export function SeriesDates({
+  seriesId,
+  dates,
+  moderation,
+  now,
+  skip,
+  restore,
+  hasEnded,
+}: SeriesDatesProps): ReactNode {
   return (
     <Table
       caption={t('Upcoming dates')}
       empty={
-        <p className="text-muted">{t('This series has no more dates. To go on, choose a later last date below.')}</p>
+        <p className="text-muted">
+          {hasEnded ? t('This series has no more dates. To go on, choose a later last date below.') : t('No date yet')}
+        </p>
       }
       columns={[
         { label: t('When') },

@@ -28,7 +28,7 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
               <Timestamp at={one.next} zone={one.timeZone} />
             </OnPhone>
           ) : (
-            t('No more dates')
+            noNextEventText(one)
           ),
           <OnPhone key="upcoming" words={null}>
             {one.upcoming}
@@ -37,6 +37,12 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
       }))}
     />
   )
+}
+
+function noNextEventText({ activity }: SeriesView): string {
+  if (activity === 'on-break') return t('Taking a break')
+
+  return activity === 'quiet' ? t('Are you still meeting?') : t('No more dates')
 }
 
 function SeriesNameCell({ series }: { series: SeriesView }): ReactNode {

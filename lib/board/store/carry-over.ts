@@ -24,10 +24,10 @@ const canCarryOver = Prisma.sql`(b."stage" = 'closed' AND event_is_published(e) 
   AND e."startsAt" > here."startsAt" - make_interval(months => ${CARRY_OVER_LIMITS.months}::int)
   AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
-/** SQL: the copies of topic `t` on later boards, except removed ones and those of canceled events. */
+/** SQL: the copies of topic `t` on later boards, except removed ones, and those of events that are canceled or didn't happen. */
 const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId"
   WHERE c."carriedBoardId" = t."boardId" AND c."carriedTopicId" = t."id"
-    AND c."status" <> 'removed' AND NOT event_is_canceled(ce)`
+    AND c."status" <> 'removed' AND NOT event_is_canceled(ce) AND (event_is_public(ce) OR ce."overAt" > now())`
 
 /** SQL: the votes of topic `t`. */
 const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM "Vote" v

@@ -53,6 +53,12 @@ const attendanceByCheckInOrLink = Prisma.sql`(${walkInsAndPlusOnes}
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."attendedEarly" OR a."rating" IS NOT NULL)))`
 
+/**
+ * SQL: whether people met at event `e`: someone was checked in or joined the call, or two took part on the board. One person
+ * alone on the board may have been waiting for the others.
+ */
+export const peopleMet: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0 OR ${boardAttendance} > 1)`
+
 const attendedAsGuest = Prisma.sql`a."attended" AND a."personId" IS NULL AND a."removedAt" IS NULL`
 
 const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (

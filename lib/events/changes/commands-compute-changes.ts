@@ -14,6 +14,7 @@ import {
   mergeSettings,
 } from '#lib/events/rules-event-row'
 import { completePartialEdit } from '#lib/events/rules-partial-edit'
+import { isPublicEvent } from '#lib/events/rules-status'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { AnyEventInput, EventInput, EventPatch } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats-and-waitlist/commands'
@@ -145,7 +146,8 @@ export async function computeSeriesTitleNumbers(
   )
   const byEvent = new Map(changes.map((change) => [change.event.id, change]))
   const existing = events
-    .filter(({ id }) => !removed.includes(id))
+    // A date that passed without being public gives its number back.
+    .filter((event) => !removed.includes(event.id) && (isPublicEvent(event) || event.overAt > now))
     .map((event) => {
       const row = byEvent.get(event.id)?.row ?? editableColumnsOf(event)
       return {

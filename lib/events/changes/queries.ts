@@ -47,12 +47,14 @@ export async function previewEditOrStatusChange(
   })
 }
 
-export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<Confirmation>> {
+export type RemovalPreview = Confirmation & Pick<Consequences, 'didNotHappen'>
+
+export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<RemovalPreview>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }
-  return ok(describeChangesToConfirm([plan], (await getSite(actor)).hourCycle))
+  return ok({ ...describeChangesToConfirm([plan], (await getSite(actor)).hourCycle), didNotHappen: plan.didNotHappen })
 }
 
 /** The emails about an event that were dropped because they were out of date, by kind. For organizers. */

@@ -62,11 +62,19 @@ export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   ]
 }
 
+/** Whether an organizer can say “It didn’t happen”, which unpublishes the event despite its RSVPs. */
+export function mayNotHaveHappened(event: EventVersion, { now, peopleMet, hasNotes }: ChangeContext): boolean {
+  return event.overAt <= now && !peopleMet && !hasNotes
+}
+
 export function deleteOrUnpublishRefusalOf(
   removal: Removal,
   event: EventVersion,
-  { dependencies: ties, guests, walkIns }: ChangeContext,
+  context: ChangeContext,
 ): Failure | null {
+  if (removal === 'unpublish' && mayNotHaveHappened(event, context)) return null
+
+  const { dependencies: ties, guests, walkIns, now } = context
   const isPresent: Record<Blocker, boolean> = {
     invitations: ties.includes('invitations'),
     writing: ties.includes('writing'),
@@ -77,6 +85,13 @@ export function deleteOrUnpublishRefusalOf(
   }
   const blocker = blockersByRemoval[removal].find((one) => isPresent[one])
   if (!blocker) return null
+  if (removal === 'unpublish' && event.overAt <= now)
+    return fail(
+      'conflict',
+      'people-come',
+      t('People came to this event, or it has published notes, so it stays on the site.'),
+    ).failure
+
   const { published, draft = published } = blockerMessages()[blocker]
   return fail('conflict', 'people-come', event.status === 'draft' ? draft : published).failure
 }

@@ -16,7 +16,8 @@ export function checkReschedule(
   hasAudience: boolean,
   now: Date,
 ): Result<null> {
-  if (before.status !== 'published' || !hasAudience) return ok(null)
+  // A draft has an audience only if it didn't happen.
+  if (before.status === 'cancelled' || !hasAudience) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)
     return invalidDate(

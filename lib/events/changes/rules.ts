@@ -18,6 +18,7 @@ import {
   deleteOrUnpublishRefusalOf,
   eventSpecificTextLabelsOf,
   isDeletion,
+  mayNotHaveHappened,
   type Removal,
 } from './rules-delete-or-unpublish.ts'
 import type { ChangeContext, EventVersion, Guest, InviteeWithoutRsvp, RoleHolder } from './rules-input-types.ts'
@@ -32,6 +33,8 @@ export type Change = {
   status?: Event['status']
   cancelReason?: string
   removal?: Removal
+  /** With the removal `skip`: Resume restores the event. */
+  isForBreak?: true
 }
 
 /** An email about a change. `sequence` is the new SEQUENCE of the guest's calendar entry. */
@@ -47,6 +50,8 @@ export type Consequences = {
   after: EventVersion
   /** Why the event cannot be removed. If set, no part of the change is applied. */
   refusal: Failure | null
+  /** Whether the event is unpublished because it never took place. */
+  didNotHappen: boolean
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
   /** When a series skips a date: the RSVPs of regulars who weren't emailed yet. Restoring the date recreates them. */
@@ -81,7 +86,8 @@ function eventAfterChange(
 ): EventVersion {
   const status = removal === 'skip' || removal === 'unpublish' ? 'draft' : (change.status ?? event.status)
   const skippedFrom = removal === 'skip' ? event.status : change.status ? null : event.skippedFrom
-  const after = { ...event, ...row, status, skippedFrom, overAt: closedAt ?? (row ?? event).endsAt }
+  const skippedForBreak = skippedFrom !== null && (change.isForBreak ?? event.skippedForBreak)
+  const after = { ...event, ...row, status, skippedFrom, skippedForBreak, overAt: closedAt ?? (row ?? event).endsAt }
   const isCancelled = (skippedFrom ?? status) === 'cancelled'
   const isFirst = event.status === 'draft' && status === 'published'
   const needsNewSequence =
@@ -153,6 +159,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     before,
     after,
     refusal: removal ? deleteOrUnpublishRefusalOf(removal, before, found) : null,
+    didNotHappen: removal === 'unpublish' && mayNotHaveHappened(before, found),
     deletion: isDeletion(removal) ? { ownText: eventSpecificTextLabelsOf(before) } : null,
     rsvpsToDelete: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
@@ -212,8 +219,9 @@ function changeMailsAndInviteesOf(
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function changeMailsPerPerson(input: NoticeInput, { guests, roleHolders }: ChangeContext): Notice[] {
+function changeMailsPerPerson(input: NoticeInput, { now, guests, roleHolders }: ChangeContext): Notice[] {
   const { headline, after } = input
+  if (now >= after.overAt) return []
   if (headline === 'published')
     return roleHolders.map((holder) => ({ group: 'role', mail: roleMailOnPublish(after.id, holder) }))
   const toGuests = guests.flatMap((guest) => changeMailForGuest(input, guest) ?? [])

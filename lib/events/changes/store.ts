@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
-import { hasAttendance } from '#lib/events/attendance/store'
+import { hasAttendance, peopleMet } from '#lib/events/attendance/store'
 import { listRoleRecipients } from '#lib/events/roles/store'
 import { mergeEditedQuestions, questionsOf } from '#lib/events/rules-rsvp-questions'
 import { listActiveRsvps } from '#lib/events/seats-and-waitlist/store-rsvps'
@@ -22,12 +22,13 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
   const { startsAt, endsAt } = row ?? event
   type Facts = Pick<
     ChangeContext,
-    'closedAt' | 'walkIns' | 'hasAttendance' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'
+    'closedAt' | 'walkIns' | 'hasAttendance' | 'peopleMet' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'
   >
   const [facts] = await tx.$queryRaw<[Facts]>`
     SELECT closed_between(${eventId}::uuid, ${startsAt}::timestamptz, ${endsAt}::timestamptz) AS "closedAt",
       (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${eventId}::uuid) AS "walkIns",
       (SELECT ${hasAttendance} FROM "Event" e WHERE e."id" = ${eventId}::uuid) AS "hasAttendance",
+      (SELECT ${peopleMet} FROM "Event" e WHERE e."id" = ${eventId}::uuid) AS "peopleMet",
       EXISTS (SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid AND "status" = 'published') AS "hasNotes",
       ARRAY(SELECT "place" FROM "Venue" WHERE "place" IN (${event.place}, ${row?.place ?? null})
                AND ("directions" <> '' OR "doorCode" IS NOT NULL OR "photoId" IS NOT NULL)) AS "knownPlaces",
@@ -58,13 +59,20 @@ export async function unscheduleMessages(tx: Tx, messages: readonly { id: string
 
 /** Saves a change to an event and notifies its board's open connections. The caller must hold the Event lock. */
 export async function saveEventChange(tx: Tx, { event, row }: Change, after: EventVersion, now: Date): Promise<void> {
-  const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
+  const { id, status, skippedFrom, skippedForBreak, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
     ...row,
     summaryTree: asPrismaJson(row.summaryTree),
     questionList: mergeEditedQuestions(questionsOf(event), row.questions),
   }
-  const statusFields = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
+  const statusFields = {
+    status,
+    skippedFrom,
+    skippedForBreak,
+    sequence,
+    cancelReason,
+    cancelledAs: cancelledAs ?? Prisma.DbNull,
+  }
   await tx.event.update({
     where: { id },
     data: { ...fields, ...statusFields, revision: { increment: 1 }, updatedAt: now },

@@ -119,7 +119,7 @@ export const changeEventStatus = operation({
   path: '/api/organize/events/{eventId}/status',
   tag: 'organizing',
   summary:
-    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. With `emailInvited`, canceling and restoring also email people who were invited and haven’t answered. An upcoming event with invitations can’t be unpublished or deleted. Scheduled messages of an event that is canceled or unpublished become drafts.',
+    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. With `emailInvited`, canceling and restoring also email people who were invited and haven’t answered. An upcoming event with invitations can’t be unpublished or deleted. One with RSVPs can be unpublished only once it is over without attendance or published notes; that emails no one. Scheduled messages of an event that is canceled or unpublished become drafts.',
   byToken: true,
   params: eventParams,
   body: eventStatusBody,

@@ -88,7 +88,7 @@ export async function publishEvent(actor: Actor, id: string): Promise<Result<nul
 /** The result of changing an event: how many people were emailed, and how many scheduled messages were stopped. */
 type Outcome = { mailed: number; stopped: number }
 
-/** Makes a published event a draft again, unless people have RSVP’d or were invited. Idempotent. */
+/** Makes a published event a draft again, unless people have RSVP’d or were invited. A past one that no one met at can have RSVPs. Idempotent. */
 export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'unpublish' })
 }

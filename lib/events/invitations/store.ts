@@ -84,16 +84,19 @@ export async function countUnsentAnnouncementMails(eventId: string): Promise<Uns
   return counts
 }
 
+const isInQuietSeries = Prisma.sql`EXISTS (SELECT 1 FROM "Series" WHERE "id" = e."seriesId" AND "quietSince" IS NOT NULL)`
+
 const rsvpsCloseAt = Prisma.sql`(e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`
 
 /**
- * SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, is on hold, or RSVPs
- * close first. The time is at least three hours after the organizers were told, so that they can still put it on hold.
+ * SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, is on hold, its series is
+ * quiet, or RSVPs close first. The time is at least three hours after the organizers were told, so that they can still
+ * put it on hold.
  */
 const sendsAt = Prisma.sql`(
   SELECT greatest(due, e."inviteNoticeAt" + interval '3 hours') FROM (SELECT e."startsAt" - make_interval(
     days => coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId"))) AS due) d
-   WHERE due IS NOT NULL AND NOT e."inviteHeld" AND greatest(due, clock_timestamp()) < ${rsvpsCloseAt})`
+   WHERE due IS NOT NULL AND NOT e."inviteHeld" AND NOT ${isInQuietSeries} AND greatest(due, clock_timestamp()) < ${rsvpsCloseAt})`
 
 /**
  * SQL: whether to tell the organizers of event `e` about its automatic invitation now. They are told two days before it
@@ -123,11 +126,11 @@ export async function listUnannouncedEvents(
      ORDER BY e."startsAt"`
 }
 
-/** The id of the soonest published event that still takes RSVPs. */
+/** The id of the soonest published event that still takes RSVPs. A quiet series offers no one its events. */
 export async function findNextOpenEventId(tx: Tx, among: 'all' | 'announced'): Promise<string | null> {
   const [event] = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
-     WHERE event_is_published(e) AND ${rsvpsCloseAt} > clock_timestamp()
+     WHERE event_is_published(e) AND ${rsvpsCloseAt} > clock_timestamp() AND NOT ${isInQuietSeries}
        AND (${among === 'all'} OR EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id"))
      ORDER BY e."startsAt", e."id" LIMIT 1`
   return event?.id ?? null

@@ -14,6 +14,7 @@ import {
   seriesPrivacyFields,
   seriesStatusBody,
 } from '#lib/events/series/schema'
+import { seriesActivities } from '#lib/events/series/view'
 import { operation } from '#lib/http/handler/api-operation'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
@@ -139,6 +140,12 @@ export const actByLink = operation({
 
 const time = z.iso.datetime()
 
+const seriesActivity = z
+  .enum(seriesActivities)
+  .describe(
+    'A series adds dates only while it is `running`. A `quiet` one also holds its invitations, until `carry-on`.',
+  )
+
 const listedSeries = z.strictObject({
   id: z.uuid(),
   title: z.string(),
@@ -150,6 +157,7 @@ const listedSeries = z.strictObject({
   timeZone: z.string(),
   next: time.nullable(),
   upcoming: count,
+  activity: seriesActivity,
 })
 
 const seriesDate = z.strictObject({
@@ -197,6 +205,7 @@ const editableSeries = z.strictObject({
   publishes: z.boolean(),
   inviteDays: count.nullable(),
   ...seriesPrivacyFields.shape,
+  activity: seriesActivity,
   dates: z.array(seriesDate),
 })
 
@@ -333,10 +342,16 @@ export const changeSeriesStatus = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; with `emailInvited`, so do people who were invited. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted.',
+    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; with `emailInvited`, so do people who were invited. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. `take-break` skips the upcoming dates that can be skipped, cancels the other published ones as `end` does, and adds no more. `resume` restores those that it skipped, and adds dates again; to see them first, send the series to `/api/series/preview`. `carry-on` lets a quiet series go on.',
   params: seriesParams,
   body: seriesStatusBody,
-  examples: [{ action: 'end', after: '2099-12-31', reason: 'We’re taking a break.' }, { action: 'delete' }],
+  examples: [
+    { action: 'end', after: '2099-12-31', reason: 'That was our last year.' },
+    { action: 'delete' },
+    { action: 'take-break' },
+    { action: 'resume' },
+    { action: 'carry-on' },
+  ],
   answers: { 200: z.null() },
   refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['people-come'], 429: ['too-many'] },
 })

@@ -29,14 +29,20 @@ export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; 
   return series && { series, now: await readDatabaseTime(tx) }
 }
 
-/** Saves an edit of a series, and increments its revision. The caller must hold the lock on the Series row. */
+/**
+ * Saves an edit of a series, and increments its revision. An edit also says that a quiet series goes on. The caller must
+ * hold the lock on the Series row.
+ */
 export async function updateSeries(
   tx: Tx,
   id: string,
   series: Partial<SeriesRow & { skipped: string[] }>,
   now: Date,
 ): Promise<Series> {
-  return tx.series.update({ where: { id }, data: { ...series, revision: { increment: 1 }, updatedAt: now } })
+  return tx.series.update({
+    where: { id },
+    data: { ...series, quietSince: null, revision: { increment: 1 }, updatedAt: now },
+  })
 }
 
 /** Saves a series' skipped dates that have no event row. A skipped event is marked in its own row (`skippedFrom`). */
@@ -48,7 +54,10 @@ export async function findSeries(id: string): Promise<Series | null> {
   return db().series.findUnique({ where: { id } })
 }
 
-type Listed = Pick<Series, 'id' | 'title' | 'rule' | 'startTime' | 'endTime' | 'timeZone'> & {
+type Listed = Pick<
+  Series,
+  'id' | 'title' | 'rule' | 'firstDate' | 'startTime' | 'endTime' | 'timeZone' | 'quietSince' | 'breakSince'
+> & {
   next: Date | null
   upcoming: number
 }
@@ -56,7 +65,8 @@ type Listed = Pick<Series, 'id' | 'title' | 'rule' | 'startTime' | 'endTime' | '
 /** All series with their next event, the soonest first. */
 export async function listSeries(): Promise<Listed[]> {
   return db().$queryRaw<Listed[]>`
-    SELECT s."id", s."title", s."rule", s."startTime", s."endTime", s."timeZone", e."next", coalesce(e."upcoming", 0) AS "upcoming"
+    SELECT s."id", s."title", s."rule", s."firstDate", s."startTime", s."endTime", s."timeZone", s."quietSince", s."breakSince",
+      e."next", coalesce(e."upcoming", 0) AS "upcoming"
       FROM "Series" s
       LEFT JOIN LATERAL (
         SELECT min("startsAt") AS "next", count(*)::int AS "upcoming" FROM "Event" e
@@ -119,6 +129,9 @@ export async function hasRsvps(tx: Tx, seriesId: string): Promise<boolean> {
 
 /** Deletes a series. Its events stay as single ones. */
 export async function deleteSeries(tx: Tx, id: string): Promise<void> {
-  await tx.event.updateMany({ where: { seriesId: id }, data: { seriesDate: null, skippedFrom: null, ownFields: [] } })
+  await tx.event.updateMany({
+    where: { seriesId: id },
+    data: { seriesDate: null, skippedFrom: null, skippedForBreak: false, ownFields: [] },
+  })
   await tx.series.delete({ where: { id } })
 }

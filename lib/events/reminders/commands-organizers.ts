@@ -33,9 +33,9 @@ function cancelObsoleteInvites(tx: Tx): Promise<Invite[]> {
   return tx.$queryRaw`
     UPDATE "OrganizerInvite" i SET "sequence" = i."sequence" + 1, "eventSequence" = NULL FROM "Person" p
      WHERE p."id" = i."personId" AND i."eventSequence" IS NOT NULL
-       -- An event that took place stays in the calendar.
+       -- An event that took place stays in the calendar, and so does one that was unpublished after its end.
        AND (i."startsAt" > now() OR (i."startsAt" > now() - interval '1 hour' AND NOT EXISTS (
-         SELECT 1 FROM "Event" e WHERE e."id" = i."eventId" AND event_is_published(e))))
+         SELECT 1 FROM "Event" e WHERE e."id" = i."eventId" AND (event_is_published(e) OR NOT event_is_public(e) AND e."overAt" <= now()))))
        AND (i."eventId", i."personId") NOT IN (SELECT "eventId", "personId" FROM ${unseatedOrganizersSql} g)
     RETURNING i."eventId", i."sequence", p."email" AS "to"`
 }

@@ -142,7 +142,7 @@ export async function computeSeriesEventChanges(
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
-  const edited = { ...series, ...next, skipped: plan.skipped }
+  const edited = { ...series, ...next, quietSince: null, skipped: plan.skipped }
   const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),

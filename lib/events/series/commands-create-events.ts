@@ -1,4 +1,3 @@
-import { recurrenceDays } from '#lib/calendar/recurrence'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { storeEventUids } from '#lib/events/calendar/calendar-uids'
@@ -7,8 +6,6 @@ import { applyChanges } from '#lib/events/changes/commands'
 import { computeSeriesTitleNumbers } from '#lib/events/changes/commands-compute-changes'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { isSkippedOrCanceled } from '#lib/events/recurrence/rules'
-import type { SeriesDay } from '#lib/events/recurrence/rules-event-dates'
-import { upcomingStartAndEndOf } from '#lib/events/recurrence/rules-event-dates'
 import * as store from '#lib/events/recurrence/store'
 import { enqueueSeatRegulars } from '#lib/events/regulars/commands'
 import { eventRowFromInput } from '#lib/events/rules-event-row'
@@ -18,27 +15,19 @@ import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { readBoardDefaults } from '#lib/site/store'
+import { upcomingDays } from './activity.ts'
 import { seriesPrivacyOf } from './rules-privacy.ts'
 import { saveDatePrivacy } from './store-privacy.ts'
-
-/** The dates that start after `now`, in order, except those where daylight saving skips the start or end. */
-export function* upcomingDays(
-  series: Pick<Series, 'rule' | 'firstDate' | 'startTime' | 'endTime' | 'timeZone'>,
-  now: Date,
-): Generator<SeriesDay, undefined> {
-  for (const date of recurrenceDays(series.rule, series.firstDate)) {
-    const day = upcomingStartAndEndOf(series, date, now)
-    if (day) yield day
-  }
-}
 
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
 /**
  * The dates on which events must be created so that the series has `ahead` upcoming ones. Skipped, canceled and past
- * dates don't count, and get no new event.
+ * dates don't count, and get no new event. None while the series is quiet or takes a break.
  */
 export function missingSeriesDatesOf(series: Series, events: readonly Slot[], now: Date): string[] {
+  if (series.quietSince || series.breakSince) return []
+
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
   let aheadCount = 0

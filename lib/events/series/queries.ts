@@ -19,6 +19,7 @@ import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import { readBoardDefaults } from '#lib/site/store'
 import { t } from '#lib/translation/t'
+import { activityOf, upcomingDays } from './activity.ts'
 import {
   allDatesPassed,
   computeSeriesEventChanges,
@@ -26,19 +27,29 @@ import {
   type SeriesChanges,
   toSeriesRow,
 } from './commands-compute-event-changes.ts'
-import { upcomingDays } from './commands-create-events.ts'
 import { planSeriesEnd } from './commands-end.ts'
 import { readPrivacyOfNewSeries } from './commands-privacy.ts'
 import { differingPrivacyNames } from './rules-privacy.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import { listDatePrivacy } from './store-privacy.ts'
-import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'
+import {
+  type EditableSeries,
+  type SeriesActivity,
+  type SeriesDate,
+  type SeriesPlan,
+  type SeriesView,
+  toEditableSeries,
+} from './view.ts'
 
 /** Lists all series, sorted by their next event, soonest first. Empty for everyone but organizers. */
 export async function listSeries(actor: Actor): Promise<SeriesView[]> {
   if (!mayEditEvents(actor)) return []
   const rows = await store.listSeries()
-  return rows.map(({ rule, ...series }) => ({ ...series, ...patternOf(rule) }))
+  return rows.map((series) => {
+    const { id, title, startTime, endTime, timeZone, next, upcoming } = series
+    const activity = activityOf(series, new Date())
+    return { id, title, startTime, endTime, timeZone, next, upcoming, activity, ...patternOf(series.rule) }
+  })
 }
 
 /** All series, for the API. Refuses anyone but organizers. */
@@ -58,7 +69,12 @@ export function getPrivacyOfNewSeries(actor: Actor, copyOf?: string): Promise<Se
 }
 
 /** `privacy` is what a new date gets: the series' settings, or the site's defaults where those are stricter. */
-export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean; privacy: SeriesPrivacy }
+export type ManagedSeries = Series & {
+  activity: SeriesActivity
+  dates: SeriesDate[]
+  hasRsvps: boolean
+  privacy: SeriesPrivacy
+}
 
 export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
@@ -102,6 +118,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   const dates = [...withEvent, ...upcomingSkippedDatesOf(series, now)]
   return ok({
     ...series,
+    activity: activityOf(series, now),
     privacy,
     hasRsvps: await store.hasRsvps(db(), id),
     dates: dates.toSorted((one, other) => +one.startsAt - +other.startsAt),
@@ -135,7 +152,8 @@ export async function previewSeriesEdit(
   const { timeZone, ahead } = next.value
   const dates: SeriesPlan['dates'] = []
   for (const day of upcomingDays(next.value, now)) {
-    const event = events.find(({ seriesDate }) => seriesDate === day.date)
+    // During a break, the preview shows the dates that Resume brings.
+    const event = events.find(({ seriesDate, skippedForBreak }) => seriesDate === day.date && !skippedForBreak)
     const { startsAt, endsAt } = event ?? day
     if (skipped.includes(day.date) || (event && isSkippedOrCanceled(event)) || startsAt <= now) continue
     if (dates.push({ startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }) > ahead) break

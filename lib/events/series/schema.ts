@@ -75,7 +75,14 @@ export const seriesDateActionBody = z.object({
 export const seriesEndBody = cancelBody.extend({ after: optional(day), ...emailChoices })
 export type SeriesEnd = { reason: string; after?: string | undefined } & Pick<Choices, keyof typeof emailChoices>
 
+/** Without a `reason`, guests read that the group is taking a break. */
+export const seriesBreakBody = z.object({ reason: optional(cancelBody.shape.reason), ...emailChoices })
+export type SeriesBreak = Partial<z.output<typeof seriesBreakBody>>
+
 export const seriesStatusBody = z.discriminatedUnion('action', [
   seriesEndBody.extend({ action: z.literal('end') }),
   z.object({ action: z.literal('delete') }),
+  seriesBreakBody.extend({ action: z.literal('take-break') }),
+  z.object({ action: z.literal('resume') }),
+  z.object({ action: z.literal('carry-on') }),
 ])

@@ -37,6 +37,9 @@ export type SeriesPlan = {
   confirmation: Confirmation
 }
 
+export const seriesActivities = ['running', 'quiet', 'on-break', 'ended'] as const
+export type SeriesActivity = (typeof seriesActivities)[number]
+
 export type SeriesView = Pattern & {
   id: string
   title: string
@@ -46,6 +49,7 @@ export type SeriesView = Pattern & {
   /** The start of the series' next event. `upcoming` is the number of its upcoming events. */
   next: Date | null
   upcoming: number
+  activity: SeriesActivity
 }
 
 /** An upcoming date of a series. `event` is null if the date is skipped. */
@@ -79,7 +83,7 @@ export type SeriesDate = {
 export type EditableSeries = ReturnType<typeof toEditableSeries>
 
 /** Converts a series to the field names of its form. Blank fields are undefined. */
-export function toEditableSeries(series: Series & { dates: SeriesDate[] }) {
+export function toEditableSeries(series: Series & { activity: SeriesActivity; dates: SeriesDate[] }) {
   const { id, revision, title, summary, startTime, endTime, timeZone, mode, ahead, publishes, dates } = series
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
@@ -101,6 +105,7 @@ export function toEditableSeries(series: Series & { dates: SeriesDate[] }) {
     publishes,
     inviteDays: series.inviteDays,
     ...seriesPrivacyOf(series),
+    activity: series.activity,
     dates,
   }
 }

@@ -169,6 +169,8 @@ export const recordSchemas = {
     ahead: count.max(maxEventsAhead),
     publishes: flag,
     skipped: z.array(day),
+    quietSince: instant.nullable().default(null),
+    breakSince: instant.nullable().default(null),
     /** Older exports lack these. */
     ...seriesPrivacyFields.exactPartial().shape,
   }),
@@ -203,6 +205,7 @@ export const recordSchemas = {
     seriesId: id.nullable(),
     seriesDate: day.nullable(),
     skippedFrom: z.enum(eventStatuses).nullable().default(null),
+    skippedForBreak: flag.default(false),
     ownFields: list,
     seriesPrivacy: seriesPrivacyFields.nullable().default(null),
     mutedReminders: list,

@@ -59,6 +59,7 @@ const withOwnSecret = [
   ...['/notes-request/*', '/api/notes-requests/*'],
   ...['/offer/*', '/api/offers/*'],
   ...['/rsvp/*', '/api/rsvps/*', '/api/future-events/*'],
+  ...['/still-meeting/*', '/api/still-meeting/*'],
   ...['/subscribe/*', '/api/subscriptions/*'],
   ...['/undo-series/*', '/api/undo-series/*'],
   ...['/unsubscribe/*', '/api/unsubscribe/*'],

@@ -52,6 +52,7 @@ export function tokenIn(
     | 'unsubscribe'
     | 'feedback'
     | 'undo-series'
+    | 'still-meeting'
     | 'notes-request',
 ): string {
   const found = new RegExp(`/${part}/([\\w.%-]+)`).exec(mail?.text ?? '')?.[1]

@@ -1,6 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
+import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
+import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
 import {
   cancelEvent,
   createEvent,
@@ -229,6 +231,20 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await aSeries()
     const run = (actor: Actor) => endSeries(actor, id, { after: '2099-06-30', reason: 'A break.' })
     return { run, act: 'series-ended', subjectId: id, again: 'ok' }
+  },
+  takeSeriesBreak: async () => {
+    const { id } = await aSeries()
+    return { run: (actor) => takeSeriesBreak(actor, id, {}), act: 'series-break-taken', subjectId: id, again: 'ok' }
+  },
+  resumeSeries: async () => {
+    const { id } = await aSeries()
+    await db().series.update({ where: { id }, data: { breakSince: new Date() } })
+    return { run: (actor) => resumeSeries(actor, id), act: 'series-resumed', subjectId: id, again: 'ok' }
+  },
+  carryOnSeries: async () => {
+    const { id } = await aSeries()
+    await db().series.update({ where: { id }, data: { quietSince: new Date() } })
+    return { run: (actor) => carryOnSeries(actor, id), act: 'series-carried-on', subjectId: id, again: 'ok' }
   },
   deleteSeries: async () => {
     const { id } = await aSeries()

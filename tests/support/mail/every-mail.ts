@@ -189,6 +189,10 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'SeriesRegular', regular)
     return [{ to, payload: { ...regular, bookedAt: new Date().toISOString() } }]
   },
+  'series-quiet': async (scene) => {
+    await scene.site.client.query('UPDATE "Series" SET "quietSince" = now() WHERE "id" = $1', [scene.world.series])
+    return [{ to: (await newOrganizer(scene)).to, payload: { seriesId: scene.world.series } }]
+  },
   'event-reminder': async (scene) => [
     await reminder(scene, 'week', 5),
     await reminder(scene, 'day', 0.5),

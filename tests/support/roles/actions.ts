@@ -114,6 +114,12 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: (world, role) => ({ ...seriesDetails(world, role), id: world.series, revision: '0' }),
   },
   'organize/series/[id]/actions.ts publish': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
+  'organize/series/[id]/actions.ts takeBreak': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
+  'organize/series/[id]/actions.ts resume': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
+  'organize/actions.ts answerStillMeeting': {
+    cells: organizersOnly,
+    send: ({ series }) => ({ id: series, answer: 'carry-on' }),
+  },
   'organize/series/[id]/actions.ts end': {
     cells: organizersOnly,
     send: ({ series }) => ({ id: series, reason: 'A break.' }),

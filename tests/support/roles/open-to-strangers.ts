@@ -23,6 +23,7 @@ export const openToStrangers: ReadonlySet<string> = new Set(
    (account)/offer/[token]/page.tsx api/offers/[token]/route.ts
    (account)/rsvp/[token]/page.tsx api/rsvps/[token]/route.ts api/future-events/[token]/route.ts
    (account)/subscribe/[token]/page.tsx api/subscriptions/[token]/route.ts
+   (account)/still-meeting/[token]/page.tsx api/still-meeting/[token]/route.ts
    (account)/undo-series/[token]/page.tsx api/undo-series/[token]/route.ts
    (account)/unsubscribe/[token]/page.tsx api/unsubscribe/[token]/route.ts
    seat/[token]/route.ts calendar/[token]/events.ics/route.ts

@@ -56,6 +56,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
   '(account)/subscribe/[token]/page.tsx': { cells: '404', at: () => '/subscribe/nonsense' },
   '(account)/feedback/[token]/page.tsx': { cells: '404', at: () => '/feedback/nonsense' },
   '(account)/notes-request/[token]/page.tsx': { cells: '404', at: () => '/notes-request/nonsense' },
+  '(account)/still-meeting/[token]/page.tsx': { cells: '404', at: () => '/still-meeting/nonsense' },
   '(account)/undo-series/[token]/page.tsx': { cells: '404', at: () => '/undo-series/nonsense' },
   '(account)/unsubscribe/[token]/page.tsx': { cells: '404', at: () => '/unsubscribe/nonsense' },
   '(account)/address/[token]/page.tsx': { cells: '200', at: () => '/address/nonsense' },

@@ -305,6 +305,10 @@ export const routeRows: Readonly<Record<string, Row>> = {
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
   'GET api/subscriptions/route.ts': all('/api/subscriptions', `${'organizers-only '.repeat(6)} 200`),
+  'POST api/still-meeting/[token]/route.ts': {
+    ...all('/api/still-meeting/nonsense', 'bad-link'),
+    send: () => ({ answer: 'carry-on' }),
+  },
   'POST api/undo-series/[token]/route.ts': { ...all('/api/undo-series/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/future-events/[token]/route.ts': {
     ...all('/api/future-events/nonsense', 'bad-link'),

@@ -36,6 +36,8 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/notes/actions.ts writeNotes': 'changeNotes save',
   'events/[id]/actions.ts remove': 'changeEventStatus delete',
   'series/[id]/actions.ts end': 'changeSeriesStatus end',
+  'series/[id]/actions.ts takeBreak': 'changeSeriesStatus take-break',
+  'series/[id]/actions.ts resume': 'changeSeriesStatus resume',
   'series/[id]/actions.ts remove': 'changeSeriesStatus delete',
   'series/new/actions.ts saveNewSeries': 'createSeries',
   'series/[id]/actions.ts saveSeries': 'editSeries',

@@ -10,6 +10,7 @@ import {
   seriesToFormValues,
 } from '#components/events/series/series-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
+import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
 import { getCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { choicesBody } from '#lib/events/changes/schema'
 import { readEventForm } from '#lib/events/edit/submit'
@@ -17,7 +18,7 @@ import { editSeries, publishSeriesDrafts, restoreSeriesDate, skipSeriesDate } fr
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { previewFingerprintOf } from '#lib/events/series/rules-preview-fingerprint'
-import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
+import { seriesBody, seriesBreakBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
@@ -107,6 +108,22 @@ export async function end(_before: FormState, form: FormData): Promise<FormState
         done: ({ id }) => redirectToSeries(id, 'series-ended'),
       })
     },
+  })
+}
+
+/** Starts a break of a series. */
+export async function takeBreak(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, seriesBreakBody.pick({ reason: true }).extend({ id }), {
+    command: (actor, { id, reason }) => takeSeriesBreak(actor, id, { reason, emailInvited: true }),
+    done: ({ id }) => redirectToSeries(id, 'series-break-taken'),
+  })
+}
+
+/** Ends the break of a series. */
+export async function resume(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, seriesIdForm, {
+    command: (actor, { id }) => resumeSeries(actor, id),
+    done: ({ id }) => redirectToSeries(id, 'series-goes-on'),
   })
 }
 

@@ -1,12 +1,16 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { answerStillMeeting } from '#app/organize/actions'
 import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
+import { ResumeNotice } from '#components/events/series/resume-notice.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { privacyToFormValues, seriesToFormValues } from '#components/events/series/series-form-values.ts'
 import { describeSeriesPrivacy } from '#components/events/series/series-privacy.tsx'
+import { BreakEffects, StillMeetingNotice } from '#components/events/series/still-meeting.tsx'
+import { TakeBreakForm } from '#components/events/series/take-break-form.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
@@ -15,6 +19,7 @@ import { openToAllText } from '#components/site/event-privacy-text.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
+import { previewBreak, previewResume } from '#lib/events/breaks/queries'
 import { getCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { describePattern, patternOf } from '#lib/events/recurrence/rules'
 import { seriesName } from '#lib/events/recurrence/rules-titles'
@@ -24,7 +29,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { end, publish, remove, restore, saveSeries, skip } from './actions.ts'
+import { end, publish, remove, restore, resume, saveSeries, skip, takeBreak } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: series'), robots: { index: false } })
 
@@ -49,6 +54,9 @@ export default async function SeriesPage({
     : `${rhythm}.`
   const settings =
     describeSeriesPrivacy(privacyToFormValues(series.privacy)) || openToAllText(isMembersOnly(await currentSite()))
+  const { activity } = series
+  const ifBreak = activity === 'running' || activity === 'quiet' ? await previewBreak(actor, id) : null
+
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />
@@ -62,6 +70,12 @@ export default async function SeriesPage({
           </>
         }
       />
+      {activity === 'quiet' && ifBreak ? (
+        <StillMeetingNotice series={{ id, name: seriesName(series.title), ifBreak }} answer={answerStillMeeting} />
+      ) : null}
+      {activity === 'on-break' ? (
+        <ResumeNotice seriesId={id} nextDates={await previewResume(actor, series)} resume={resume} />
+      ) : null}
       <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates
@@ -71,7 +85,21 @@ export default async function SeriesPage({
           now={new Date()}
           skip={skip}
           restore={restore}
+          hasEnded={activity === 'ended'}
         />
+        {activity === 'running' && ifBreak ? (
+          <div className="mt-6 -mb-4">
+            <TakeBreakForm
+              who={actor.id}
+              key={String(at)}
+              action={takeBreak}
+              seriesId={id}
+              cancelsEvents={ifBreak.canceled.length > 0}
+            >
+              <BreakEffects preview={ifBreak} />
+            </TakeBreakForm>
+          </div>
+        ) : null}
         {series.dates.some(({ event }) => event && event.status !== 'cancelled') || !pattern.until ? (
           <div className="mt-6">
             <EndSeriesForm who={actor.id} key={String(at)} action={end} seriesId={id} />

@@ -1,10 +1,23 @@
+import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
+import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
 import { changeSeriesStatus } from '#lib/events/pages/api'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>
-  runActionAs(actor, (organizer) =>
-    body.action === 'end' ? endSeries(organizer, seriesId, body) : deleteSeries(organizer, seriesId),
-  ),
+  runActionAs(actor, (organizer) => {
+    switch (body.action) {
+      case 'end':
+        return endSeries(organizer, seriesId, body)
+      case 'delete':
+        return deleteSeries(organizer, seriesId)
+      case 'take-break':
+        return takeSeriesBreak(organizer, seriesId, body)
+      case 'resume':
+        return resumeSeries(organizer, seriesId)
+      case 'carry-on':
+        return carryOnSeries(organizer, seriesId)
+    }
+  }),
 )

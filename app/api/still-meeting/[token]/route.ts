@@ -1,0 +1,14 @@
+import { answerQuietSeries } from '#lib/events/breaks/api'
+import { answerStillMeeting } from '#lib/events/breaks/still-meeting-link'
+import { handleForm } from '#lib/http/handler/handle-form'
+import { paths } from '#lib/paths'
+import { ok } from '#lib/result'
+
+export const POST = handleForm(
+  answerQuietSeries,
+  { name: 'still-meeting', back: ({ token }) => paths.stillMeeting(token) },
+  async ({ params: { token }, body: { answer } }) => {
+    const done = await answerStillMeeting(token, answer)
+    return done.ok ? ok({ to: paths.stillMeeting(token), json: {} }) : done
+  },
+)

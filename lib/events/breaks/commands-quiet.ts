@@ -1,0 +1,55 @@
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { db, runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { longTransaction } from '#lib/events/changes/commands'
+import { startDueAnnouncements } from '#lib/events/invitations/commands'
+import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
+import { lockSeries, lockSeriesAndEvents } from '#lib/events/recurrence/store'
+import { noSuchSeries } from '#lib/events/rules'
+import { activityOf } from '#lib/events/series/activity'
+import { createMissingSeriesEvents } from '#lib/events/series/commands-create-events'
+import { enqueueMails } from '#lib/mail/outbox'
+import { listOrganizerEmails } from '#lib/people/manage/store'
+import { ok, type Result } from '#lib/result'
+import * as store from './store.ts'
+
+/**
+ * Marks the series that have fallen quiet, and asks the organizers about each, once. A series stays quiet until they answer
+ * or the group meets: someone who returns to tidy up hasn't said yes. Idempotent, also with two workers.
+ */
+export async function updateQuietSeries(): Promise<void> {
+  for (const { id } of await store.listQuietSeriesThatMet()) await store.saveActivity(db(), id, { quietSince: null })
+
+  for (const series of await store.listSeriesWithoutMeetings(db()))
+    if (activityOf(series, new Date()) === 'running') await markQuietAndAsk(series.id)
+}
+
+async function markQuietAndAsk(seriesId: string): Promise<void> {
+  await transaction(async (tx) => {
+    const locked = await lockSeries(tx, seriesId)
+    if (!locked || (await store.listSeriesWithoutMeetings(tx, seriesId)).length === 0) return
+
+    await store.saveActivity(tx, seriesId, { quietSince: locked.now })
+    const organizers = await listOrganizerEmails(tx)
+    await enqueueMails(
+      tx,
+      organizers.map((to) => ({ kind: 'series-quiet', to, payload: { seriesId } })),
+    )
+  })
+}
+
+/** Lets a quiet series add dates and invite again. Its audit entry keeps the question away for 90 days. Idempotent. */
+export async function carryOnSeries(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+
+  return runTransactionOrRollBack(async (tx) => {
+    const locked = await lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+    if (!locked.series.quietSince) return ok(null)
+
+    await createMissingSeriesEvents(tx, await store.saveActivity(tx, id, { quietSince: null }), locked.now)
+    await startDueAnnouncements(tx, { seriesId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-carried-on', subject: 'series', subjectId: id })
+    return ok(null)
+  }, longTransaction)
+}

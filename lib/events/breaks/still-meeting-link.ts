@@ -1,0 +1,94 @@
+import type { Member } from '#lib/auth/actor'
+import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
+import { db } from '#lib/db/client'
+import type { Series } from '#lib/db/generated/client'
+import { seriesName } from '#lib/events/recurrence/rules-titles'
+import { findSeries } from '#lib/events/recurrence/store'
+import { invalidLinkError } from '#lib/events/rules'
+import { activityOf } from '#lib/events/series/activity'
+import type { SeriesActivity } from '#lib/events/series/view'
+import { isId } from '#lib/ids'
+import { findPerson } from '#lib/people/person/store'
+import { ok, type Result } from '#lib/result'
+import type { StillMeetingAnswer } from './api.ts'
+import { takeSeriesBreak } from './commands.ts'
+import { carryOnSeries } from './commands-quiet.ts'
+import { type BreakPreview, previewBreak } from './queries.ts'
+
+// The link in the email “Are you still meeting?”. It lets an organizer answer that one question without signing in.
+
+/** Long, because there is only one email, and it goes to someone who has been away. */
+const linkLifetimeMs = 2 * 365 * 86_400_000
+
+const tokenScopeOf = (seriesId: string, email: string): TokenScope => ({
+  purpose: 'still-meeting',
+  subject: `${seriesId} ${email}`,
+  generation: 0,
+})
+
+/** The expiry also says which question a link is for, since a series can fall quiet again. */
+const expiryOf = (quietSince: Date) => new Date(Math.floor((+quietSince + linkLifetimeMs) / 1000) * 1000)
+
+export function stillMeetingToken(
+  seriesId: string,
+  quietSince: Date,
+  organizer: { id: string; email: string },
+): string {
+  return `${seriesId}.${makeToken(organizer.id, expiryOf(quietSince), tokenScopeOf(seriesId, organizer.email))}`
+}
+
+type Link = { series: Series; organizer: Member; isUnanswered: boolean }
+
+/** Null if the link is wrong or expired, or its owner is no longer an organizer. */
+async function readLink(text: string): Promise<Link | null> {
+  const [seriesId = '', ...rest] = text.split('.')
+  const token = readToken(rest.join('.'))
+  if (!token || !isId(seriesId)) return null
+
+  const [person, series] = [await findPerson(db(), token.id), await findSeries(seriesId)]
+  if (!series || person?.role !== 'organizer' || person.removedAt) return null
+  if (checkToken(token, tokenScopeOf(seriesId, person.email), new Date()) !== 'good') return null
+
+  const { id, name, email, role, timeZone } = person
+  const { quietSince } = series
+  return {
+    series,
+    // As for an access token, `sessionId` is the id in the token, since there is no session.
+    organizer: { kind: 'member', id, name, email, role, timeZone, sessionId: token.id },
+    isUnanswered: quietSince !== null && +expiryOf(quietSince) === +token.expiresAt,
+  }
+}
+
+/** `ifBreak` is null once the link's question is answered. */
+export type StillMeetingPage = {
+  seriesId: string
+  name: string
+  activity: SeriesActivity
+  ifBreak: BreakPreview | null
+}
+
+/** What the link's page shows; null if the link no longer works. Changes nothing. */
+export async function getStillMeetingPage(text: string): Promise<StillMeetingPage | null> {
+  const link = await readLink(text)
+  if (!link) return null
+
+  const { series, organizer, isUnanswered } = link
+  const activity = activityOf(series, new Date())
+  if (activity === 'quiet' && !isUnanswered) return null
+
+  const ifBreak = activity === 'quiet' ? await previewBreak(organizer, series.id) : null
+  return { seriesId: series.id, name: seriesName(series.title), activity, ifBreak }
+}
+
+/** Carries on or takes a break. The first answer counts: a later one changes nothing, and the page then says how things stand. */
+export async function answerStillMeeting(text: string, answer: StillMeetingAnswer): Promise<Result<null>> {
+  const link = await readLink(text)
+  if (!link) return invalidLinkError()
+
+  const { series, organizer, isUnanswered } = link
+  if (!isUnanswered) return ok(null)
+
+  return answer === 'carry-on'
+    ? carryOnSeries(organizer, series.id)
+    : takeSeriesBreak(organizer, series.id, { emailInvited: true })
+}

@@ -1,0 +1,288 @@
+import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
+import { type Member, visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { resumeSeries } from '#lib/events/breaks/commands'
+import { getIsOnBreak, getQuietSeries } from '#lib/events/breaks/queries'
+import { answerStillMeeting, getStillMeetingPage } from '#lib/events/breaks/still-meeting-link'
+import { unpublishEvent } from '#lib/events/edit/commands'
+import { inviteNewSubscriber } from '#lib/events/invitations/new-subscribers'
+import { setOwnRegularStatus } from '#lib/events/regulars/commands'
+import { createSeries, editSeries } from '#lib/events/series/commands'
+import { endSeries } from '#lib/events/series/commands-end'
+import { createBoardIfMissing } from '#lib/events/store-create-board'
+import { newId } from '#lib/ids'
+import { publishNotes, startNotes } from '#lib/notes/editing/commands'
+import { getLatestMeetings } from '#lib/notes/queries-list'
+import { notesBody } from '#lib/notes/schema'
+import { setRole } from '#lib/people/commands'
+import { getSite } from '#lib/site/queries'
+import { createSite } from '#lib/site/store'
+import { workers } from '#lib/wire'
+import { aGuest } from '#tests/integration/support/board'
+import { mailbox, tokenIn } from '#tests/integration/support/mails'
+import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { installClock, setClock } from '#tests/season/clock'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aMember, codeOf, day, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
+
+// A series on second Thursdays from January 2031 on, with a moved clock.
+
+const typed = {
+  title: 'Coffee Chat #01',
+  from: '2031-01-01',
+  mode: 'in-person',
+  place: 'Corner Café',
+  joinUrl: '',
+  inviteDays: '14',
+}
+
+beforeEach(async () => {
+  const url = await copyOfDatabase(inject('database').template)
+  onTestFinished(await installClock(url))
+  await switchDatabase(url)
+  await setClock(Date.parse('2030-12-20T12:00:00Z'))
+})
+
+async function runSchedule(): Promise<void> {
+  for (const task of ['remind-guests', 'extend-series', 'close-boards-left-open'] as const) {
+    await workers[task]({}, { attempt: 1, last: false })
+    await runDueJobs()
+  }
+}
+
+/** Lets time pass until noon UTC of a day. The scheduled jobs run every other day. */
+async function waitUntil(date: string): Promise<void> {
+  const end = Date.parse(`${date}T12:00:00Z`)
+  while (Date.now() < end) {
+    await setClock(Math.min(end, Date.now() + 2 * day))
+    await runSchedule()
+  }
+}
+
+async function aGroup() {
+  await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
+  const [olga, regular, subscriber] = [
+    await aMember('Olga', 'organizer'),
+    await aMember('Ana'),
+    await aSubscriber('bo'),
+  ]
+  const { id } = valued(await createSeries(olga, seriesInput(typed)))
+  valued(await setOwnRegularStatus(regular, id, 'on'))
+  await runDueJobs()
+  return { olga, id, regular, subscriber }
+}
+
+const eventOn = (date: string) => db().event.findFirstOrThrow({ where: { date } })
+const dayAfter = (date: string) => new Date(Date.parse(date) + day).toISOString().slice(0, 10)
+
+async function holdMeeting(organizer: Member, date: string): Promise<void> {
+  await waitUntil(dayAfter(date))
+  const { id } = await eventOn(date)
+  valued(await startNotes(organizer, id))
+  valued(await publishNotes(organizer, id, notesBody.parse({ revision: 0, markdown: `## Retries on ${date}` })))
+}
+
+async function dates(): Promise<string[]> {
+  const events = await db().event.findMany({ where: { skippedFrom: null }, orderBy: { date: 'asc' } })
+  return events.map(({ title, date, status }) => `${title.slice(-3)} ${date} ${status}`)
+}
+
+async function questionsTo({ email }: { email: string }) {
+  return (await mailbox(email)).filter(({ subject }) => subject.startsWith('Are you still meeting?'))
+}
+
+const countInvitations = async ({ email }: { email: string }) =>
+  (await mailbox(email)).filter(({ text }) => text.includes('/invitation/')).length
+
+/** A group that has never met. Its series fell quiet on March 20, with dates in April, May and June. */
+async function aQuietGroup() {
+  const group = await aGroup()
+  await waitUntil('2031-03-24')
+  return { ...group, token: tokenIn((await questionsTo(group.olga))[0], 'still-meeting') }
+}
+
+it('holds three meetings, is silent for a year, is handed over and starts again', async () => {
+  const { olga, id, regular, subscriber } = await aGroup()
+  const nia = await aMember('Nia')
+  for (const date of ['2031-01-09', '2031-02-13', '2031-03-13']) await holdMeeting(olga, date)
+
+  // Two dates have passed in May, but Olga was here less than 90 days ago.
+  await waitUntil('2031-06-11')
+  expect(await questionsTo(olga)).toEqual([])
+  await waitUntil('2031-06-15')
+  expect(await questionsTo(olga)).toHaveLength(1)
+  const [whenQuiet, invitations] = [await dates(), await countInvitations(subscriber)]
+  expect([whenQuiet.length, invitations]).toEqual([8, 6])
+
+  await waitUntil('2032-06-15')
+  expect(await dates()).toEqual(whenQuiet)
+  expect(whenQuiet.filter((date) => !date.endsWith('published'))).toEqual([])
+  expect(await countInvitations(subscriber)).toBe(invitations)
+  expect(await questionsTo(olga)).toHaveLength(1)
+  for (const guest of [regular, subscriber, nia]) expect(await questionsTo(guest)).toEqual([])
+  expect(JSON.stringify(await getLatestMeetings(visitor))).toContain('Retries on 2031-03-13')
+
+  // Olga answers her old email, and hands over.
+  const token = tokenIn((await questionsTo(olga))[0], 'still-meeting')
+  valued(await answerStillMeeting(token, 'take-break'))
+  expect(await getIsOnBreak(visitor)).toBe(true)
+  valued(await setRole(olga, { personId: nia.id, role: 'organizer' }))
+  const handover = {
+    successorId: nia.id,
+    hosts: 'Nia',
+    contactEmail: nia.email,
+    revision: (await getSite(olga)).revision,
+  }
+  valued(await setRole(olga, { personId: olga.id, role: 'member', handover }))
+  expect(await getStillMeetingPage(token)).toBeNull()
+
+  // Nia tidies up, and starts again on Tuesdays.
+  const successor = { ...nia, role: 'organizer' } as const
+  const mailsBefore = (await mailbox(regular.email)).length
+  for (const event of await db().event.findMany({ where: { date: { gt: '2031-04' } } }))
+    valued(await unpublishEvent(successor, event.id))
+  valued(await editSeries(successor, id, 0, seriesInput({ ...typed, weekday: 'TU' })))
+  await waitUntil('2032-06-20')
+  expect(await mailbox(regular.email)).toHaveLength(mailsBefore)
+
+  valued(await resumeSeries(successor, id))
+  await waitUntil('2032-07-05')
+  expect((await dates()).filter((date) => date.endsWith('published'))).toEqual([
+    '#01 2031-01-09 published',
+    '#02 2031-02-13 published',
+    '#03 2031-03-13 published',
+    '#04 2032-07-13 published',
+    '#05 2032-08-10 published',
+    '#06 2032-09-14 published',
+  ])
+  expect(await countInvitations(subscriber)).toBe(invitations + 1)
+  expect((await mailbox(regular.email))[0]?.text).toContain('July 13')
+  expect(await getIsOnBreak(visitor)).toBe(false)
+}, 300_000)
+
+async function takePartOnBoard(eventId: string, ...names: string[]) {
+  await createBoardIfMissing(db(), eventId, true)
+  for (const name of names) await aGuest(eventId, name)
+  await db().participant.updateMany({ where: { boardId: eventId }, data: { attended: true } })
+}
+
+const checkSomeoneIn = (eventId: string) =>
+  db().walkIn.create({ data: { id: newId(), eventId, name: 'Di', cameAt: new Date() } })
+
+it.each([
+  ['someone was checked in', checkSomeoneIn, 0],
+  [
+    'a guest joined the call',
+    (eventId: string) => db().rsvp.updateMany({ where: { eventId }, data: { cameAt: new Date(), cameOnline: true } }),
+    0,
+  ],
+  ['two people were on the board', (eventId: string) => takePartOnBoard(eventId, 'Cy', 'Di'), 0],
+  [
+    'there is a draft of notes',
+    (eventId: string) => db().notes.create({ data: { eventId, markdown: '', tree: {} } }),
+    0,
+  ],
+  ['one person waited on the board', (eventId: string) => takePartOnBoard(eventId, 'Cy'), 1],
+])('asks only a group that doesn’t meet, if at one of its last two dates %s', async (_, meet, questions) => {
+  const { olga } = await aGroup()
+  await waitUntil('2031-02-14')
+  await meet((await eventOn('2031-02-13')).id)
+
+  await waitUntil('2031-04-01')
+
+  expect(await questionsTo(olga)).toHaveLength(questions)
+})
+
+it('doesn’t ask right after a handover, or about a series that has ended', async () => {
+  const { olga, id } = await aGroup()
+  const nia = await aMember('Nia', 'organizer')
+  valued(await endSeries(olga, id, { after: '2031-05-31', reason: 'Half a year is enough.' }))
+  await waitUntil('2031-03-15')
+  valued(
+    await setRole(olga, {
+      personId: olga.id,
+      role: 'member',
+      handover: { successorId: nia.id, hosts: 'Nia', revision: (await getSite(olga)).revision },
+    }),
+  )
+
+  await waitUntil('2031-07-01')
+
+  expect(await questionsTo(nia)).toEqual([])
+})
+
+it('invites no one if the site was down while the series fell quiet', async () => {
+  const { olga, subscriber } = await aGroup()
+  await setClock(Date.parse('2031-04-05T12:00:00Z'))
+
+  await runSchedule()
+  await waitUntil('2031-04-09')
+
+  expect(await dates()).toHaveLength(3)
+  expect(await countInvitations(subscriber)).toBe(0)
+  expect(await questionsTo(olga)).toHaveLength(1)
+})
+
+it('doesn’t send a new subscriber the invitation that went out before', async () => {
+  const { olga } = await aQuietGroup()
+  await db().announcement.create({ data: { eventId: (await eventOn('2031-04-10')).id, finishedAt: new Date() } })
+  const late = await aSubscriber('late')
+
+  await inviteNewSubscriber(late.id)
+  await runDueJobs()
+
+  expect(await mailbox(late.email)).toEqual([])
+  expect(await getQuietSeries(olga)).toMatchObject([{ name: 'Coffee Chat' }])
+})
+
+it('stays quiet while an organizer only tidies up, and goes on after Carry on', async () => {
+  const { olga, subscriber, token } = await aQuietGroup()
+  const invitations = await countInvitations(subscriber)
+  valued(await unpublishEvent(olga, (await eventOn('2031-03-13')).id))
+  await waitUntil('2031-04-03')
+  expect(await countInvitations(subscriber)).toBe(invitations)
+
+  valued(await answerStillMeeting(token, 'carry-on'))
+  valued(await answerStillMeeting(token, 'take-break'))
+  expect(await getStillMeetingPage(token)).toMatchObject({ activity: 'running', ifBreak: null })
+  expect(await getQuietSeries(olga)).toEqual([])
+  await waitUntil('2031-04-12')
+  expect(await countInvitations(subscriber)).toBe(invitations + 1)
+  expect((await dates()).at(-1)).toBe('#07 2031-07-10 published')
+
+  await waitUntil('2031-06-30')
+  expect(await questionsTo(olga)).toHaveLength(1)
+  await waitUntil('2031-07-05')
+  expect(await questionsTo(olga)).toHaveLength(2)
+  expect(await getStillMeetingPage(token)).toBeNull()
+})
+
+it('goes on by itself once the group meets', async () => {
+  const { olga } = await aQuietGroup()
+  await waitUntil('2031-04-11')
+
+  await checkSomeoneIn((await eventOn('2031-04-10')).id)
+  await runSchedule()
+
+  expect(await getQuietSeries(olga)).toEqual([])
+  expect((await dates()).at(-1)).toBe('#07 2031-07-10 published')
+})
+
+it('goes on when an organizer saves the series', async () => {
+  const { olga, id } = await aQuietGroup()
+
+  valued(await editSeries(olga, id, 0, seriesInput({ ...typed, ahead: '4' })))
+
+  expect(await getQuietSeries(olga)).toEqual([])
+  expect(await dates()).toHaveLength(7)
+})
+
+it('refuses the link of another series, and shows the question only to organizers', async () => {
+  const { olga, regular, id, token } = await aQuietGroup()
+  const other = valued(await createSeries(olga, seriesInput()))
+
+  expect(codeOf(await answerStillMeeting(token.replace(id, other.id), 'take-break'))).toBe('bad-link')
+  expect(await getQuietSeries(regular)).toEqual([])
+})

@@ -1,0 +1,100 @@
+import fc from 'fast-check'
+import { POST as answerRoute } from '#app/api/still-meeting/[token]/route'
+import { db } from '#lib/db/client'
+import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
+import { stillMeetingToken } from '#lib/events/breaks/still-meeting-link'
+import { publishEvent, unpublishEvent } from '#lib/events/edit/commands'
+import { ok } from '#lib/result'
+import { Breach } from '#tests/season/breach'
+import { post } from '#tests/season/browser'
+import { settle, userStep } from '#tests/season/step'
+import { waitUntil } from '#tests/season/steps-time'
+import { labelOf, type World } from '#tests/season/world'
+import { day, hour, valued } from '#tests/support/community/factories'
+
+// A group that pauses, calls a date off in its chat, or falls silent.
+
+const openDatesOf = (world: World) =>
+  world.events.filter(
+    ({ seriesDate, status, startsAt }) => seriesDate && status === 'published' && +startsAt > world.time,
+  )
+
+export const takeBreak = userStep(
+  'PERSON takes a break for some days',
+  ['organizer'],
+  { days: fc.constantFrom(1, 9) },
+  async ({ world }, { days }) => {
+    const count = world.events.length
+    world.choices = { emailInvited: true }
+    valued(await takeSeriesBreak(world.organizer, world.seriesId, world.choices))
+    await settle(world)
+    await waitUntil(world, world.time + days * day)
+
+    const [open] = openDatesOf(world)
+    if (open || world.events.length > count)
+      throw new Breach('A break has no dates', open ? labelOf(open) : 'one was added')
+    return ok(null)
+  },
+)
+
+export const resume = userStep('PERSON resumes the series', ['organizer'], {}, async ({ world }) => {
+  valued(await resumeSeries(world.organizer, world.seriesId))
+  await settle(world)
+
+  if (openDatesOf(world).length === 0) throw new Breach('Resume brings dates', 'there is none')
+  return ok(null)
+})
+
+export const didNotHappen = userStep(
+  'No one comes to the next date, and PERSON says that it didn’t happen',
+  ['organizer'],
+  { undoes: fc.boolean() },
+  async ({ world }, { undoes }) => {
+    const event = openDatesOf(world).find(({ board, notes }) => !board && !notes)
+    if (!event) return null
+
+    await waitUntil(world, +event.endsAt + hour)
+    await settle(world)
+    const mails = await db().outgoingMail.count()
+    valued(await unpublishEvent(world.organizer, event.id))
+    await settle(world)
+    if (undoes) valued(await publishEvent(world.organizer, event.id))
+    await settle(world)
+
+    if ((await db().outgoingMail.count()) > mails)
+      throw new Breach('“It didn’t happen” and its undoing email no one', labelOf(event))
+    return ok(null)
+  },
+)
+
+export const fallSilent = userStep(
+  'No one looks after the site for months, then PERSON answers its question',
+  ['organizer'],
+  { answer: fc.constantFrom('carry-on', 'take-break') },
+  async ({ world, user }, { answer }) => {
+    await waitUntil(world, world.time + 45 * day)
+    await settle(world)
+    await waitUntil(world, world.time + 46 * day)
+    await settle(world)
+
+    const [events, announcements] = [world.events.map(({ status }) => status).join(), await db().announcement.count()]
+    for (const _week of [1, 2, 3]) await waitUntil(world, world.time + 7 * day)
+    await settle(world)
+    if (world.events.map(({ status }) => status).join() !== events || (await db().announcement.count()) > announcements)
+      throw new Breach('A quiet series adds, cancels and invites to nothing', events)
+
+    const asked = await db().outgoingMail.count({
+      where: { kind: 'series-quiet', recipient: world.organizer.email, sentAt: { not: null } },
+    })
+    const { quietSince } = await db().series.findUniqueOrThrow({ where: { id: world.seriesId } })
+    if (asked !== 1 || !quietSince) throw new Breach('A quiet series asks once', `${asked} emails`)
+
+    world.choices = { emailInvited: true }
+    return post(
+      user,
+      answerRoute,
+      { token: stillMeetingToken(world.seriesId, quietSince, world.organizer) },
+      { answer },
+    )
+  },
+)
