@@ -6,7 +6,7 @@ import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDate, formatMonthAndDay, formatShortMonthAndDay, isFarAhead } from '#lib/date-format'
 import { topicInNotesPath } from '#lib/notes/topics/view'
-import { type ListedMeeting, type MeetingDetails, splitLatestFromOlder } from '#lib/notes/view-list'
+import { type ListedMeeting, type MeetingDetails, splitLatestFromRest } from '#lib/notes/view-list'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
@@ -17,17 +17,16 @@ const maxTopicLength = 120
 type Heading = 'h2' | 'h3'
 type ListProps = { meetings: readonly ListedMeeting[] }
 
-/** A page of the list of notes: the latest meetings in full, then a row for each older one under its year. */
+/** A page of the list of notes: the latest meetings in full, then a row for each other one under its year. */
 export function NotesList({ meetings, isFirstPage }: ListProps & { isFirstPage: boolean }): ReactNode {
-  const { latest, older } = isFirstPage ? splitLatestFromOlder(meetings) : { latest: [], older: meetings }
-  const yearAbove = latest.at(-1)?.year
+  const { latest, rest } = isFirstPage ? splitLatestFromRest(meetings) : { latest: [], rest: meetings }
 
   return (
     <>
       {latest.length > 0 ? <LatestMeetings meetings={latest} heading="h2" /> : null}
-      {[...Map.groupBy(older, ({ year }) => year)].map(([year, ofYear]) => (
+      {[...Map.groupBy(rest, ({ year }) => year)].map(([year, ofYear]) => (
         <section key={year} className="notes-list-year">
-          <h2>{year === yearAbove ? t('Earlier in {year}', { year }) : year}</h2>
+          <h2>{continuesYear(latest.at(-1), ofYear) ? t('Earlier in {year}', { year }) : year}</h2>
           <ul>
             {ofYear.map((meeting) => (
               <MeetingRow key={meeting.id} meeting={meeting} />
@@ -37,6 +36,11 @@ export function NotesList({ meetings, isFirstPage }: ListProps & { isFirstPage: 
       ))}
     </>
   )
+}
+
+/** Whether the rows of a year all took place earlier in the year of the meeting above them. */
+function continuesYear(above: ListedMeeting | undefined, rows: readonly ListedMeeting[]): boolean {
+  return rows.every(({ year, startsAt }) => year === above?.year && startsAt <= above.startsAt)
 }
 
 /** The top of the list of notes, for other pages. */

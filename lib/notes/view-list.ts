@@ -15,7 +15,7 @@ export const meetingsPerPage = 30
 /** How many meetings the list of notes shows in full. */
 export const meetingsInFull = 3
 
-/** How many newer events without notes may stand above or between the meetings in full. */
+/** How many events without notes get a card above or between the meetings in full. The others get a row below. */
 export const maxWithoutNotes = 3
 
 const maxQuoteLength = 240
@@ -34,7 +34,8 @@ type Meeting = {
   covered: EventWithCover
 }
 
-export type MeetingRow = Meeting & { topics: StoredTopic[] }
+/** `isInFull` marks the latest meetings with notes. */
+export type MeetingRow = Meeting & { topics: StoredTopic[]; isInFull: boolean }
 
 /** `photo` is the first of the notes. Without one, the list shows the event's cover. */
 export type MeetingDetails = { came: number | null; photo: PictureView | null }
@@ -58,18 +59,13 @@ export type MeetingsPage = { meetings: ListedMeeting[]; hasOlder: boolean }
 
 const topicsOf = ({ topics }: MeetingRow) => topics.filter(isShownAsTopic)
 
-/** The meetings to show in full: the latest `count` with notes, unless many events without notes came after them. */
-export function pickMeetingsInFull(rows: readonly MeetingRow[], count: number): MeetingRow[] {
-  return rows
-    .slice(0, count + maxWithoutNotes)
-    .filter(({ hasNotes }) => hasNotes)
-    .slice(0, count)
-}
+/** Whether the list shows more of a meeting's notes than the titles of their topics: quotes, or an excerpt. */
+export const needsWholeNotes = (row: MeetingRow): boolean =>
+  row.isInFull || (row.hasNotes && topicsOf(row).length === 0)
 
-export const needsExcerpt = (row: MeetingRow): boolean => row.hasNotes && topicsOf(row).length === 0
-
-/** `notes` must be given for a meeting in full, and for one that needs an excerpt. */
-export function toListedMeeting(row: MeetingRow, notes: MeetingNotes | undefined, isInFull: boolean): ListedMeeting {
+/** `notes` must be given if `needsWholeNotes` says so. */
+export function toListedMeeting(row: MeetingRow, notes: MeetingNotes | undefined): ListedMeeting {
+  const { isInFull, ...meeting } = row
   const inFull = isInFull ? notes : undefined
   const topics = topicsOf(row).map((topic) => ({
     title: topic.title,
@@ -78,7 +74,7 @@ export function toListedMeeting(row: MeetingRow, notes: MeetingNotes | undefined
   }))
 
   return {
-    ...row,
+    ...meeting,
     topics,
     excerpt: notes && topics.length === 0 ? openingWordsOf(notes) : '',
     details: inFull ? { came: inFull.came, photo: inFull.photo } : null,
@@ -100,10 +96,17 @@ function quoteOf({ tree, hidden }: MeetingNotes, { firstBlock, lastBlock }: Stor
   return text ? { text: cutAtWord(text, maxQuoteLength), isTakeaway: Boolean(takeaway) } : null
 }
 
-/** Splits the top of the list after the last meeting in full, or without one, after a few events. Keeps the order. */
-export function splitLatestFromOlder(meetings: readonly ListedMeeting[]): Record<'latest' | 'older', ListedMeeting[]> {
+/** The top of the list has the meetings in full, and a few events that came after one of them. Keeps the order. */
+export function splitLatestFromRest(meetings: readonly ListedMeeting[]): Record<'latest' | 'rest', ListedMeeting[]> {
   const lastInFull = meetings.findLastIndex(({ details }) => details !== null)
-  const end = 1 + (lastInFull < 0 ? maxWithoutNotes : lastInFull)
+  const cards =
+    lastInFull < 0
+      ? meetings.slice(0, 1 + maxWithoutNotes)
+      : meetings
+          .slice(0, lastInFull)
+          .filter(({ details }) => details === null)
+          .slice(0, maxWithoutNotes)
 
-  return { latest: meetings.slice(0, end), older: meetings.slice(end) }
+  const isLatest = (meeting: ListedMeeting) => meeting.details !== null || cards.includes(meeting)
+  return { latest: meetings.filter(isLatest), rest: meetings.filter((meeting) => !isLatest(meeting)) }
 }

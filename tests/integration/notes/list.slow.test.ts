@@ -86,6 +86,39 @@ it('gives the latest four events a card with a cover if none has notes', async (
   expect(wordsOf(html).slice(-4)).toEqual(['· No notes', 'Earlier in 2024', 'Tea of 2024-01-01', 'Jan 1'])
 })
 
+it('quotes the latest notes below three cards, and gives the other events without notes a row', async () => {
+  await notesOn('2023-12-01', 'Older words.')
+  await notesOn('2024-01-01', raft)
+  for (const month of [2, 3, 4, 5, 6, 7]) await withoutNotesOn(`2024-0${month}-01`)
+  await withoutNotesOn('2023-11-01')
+
+  expect(wordsOf(await shownPage(1))).toEqual([
+    ...['Tea of 2024-07-01', 'July 1, 2024', '· No notes', 'Tea of 2024-06-01', 'June 1, 2024', '· No notes'],
+    ...['Tea of 2024-05-01', 'May 1, 2024', '· No notes'],
+    ...['Chat of 2024-01-01', 'January 1, 2024', 'Raft', 'Keep a log.', 'Paxos'],
+    ...['Chat of 2023-12-01', 'December 1, 2023', 'Older words.'],
+    ...['2024', 'Tea of 2024-04-01', 'Apr 1', 'Tea of 2024-03-01', 'Mar 1', 'Tea of 2024-02-01', 'Feb 1'],
+    ...['Earlier in 2023', 'Tea of 2023-11-01', 'Nov 1'],
+  ])
+
+  await db().notes.deleteMany({ where: { event: { slug: '2023-12-01' } } })
+  expect(await shownPage(1)).not.toContain('Earlier in')
+})
+
+it('quotes the latest notes on the first page after pages of events without, and lists every event once', async () => {
+  for (const year of [1950, 1951, 1952, 1953]) await notesOn(`${year}-01-01`, raft)
+  for (let year = 1960; year < 2022; year++) await withoutNotesOn(`${year}-01-01`)
+
+  const pages = await Promise.all([1, 2, 3].map((page) => getPastMeetingsPage(visitor, page)))
+  const listed = pages.flatMap(({ meetings }) => meetings)
+  expect(pages.map(({ meetings }) => meetings.length)).toEqual([30, 30, 6])
+  expect(pages.map(({ hasOlder }) => hasOlder)).toEqual([true, true, false])
+  expect(new Set(listed.map(({ id }) => id)).size).toBe(66)
+  expect(listed.filter(({ details }) => details).map(({ year }) => year)).toEqual(['1953', '1952', '1951'])
+  expect((await shownPage(1)).match(/Keep a log/g)).toHaveLength(3)
+  expect((await getLatestMeetings(visitor)).map(({ year }) => year)).toEqual(['2021', '2020', '2019', '1953'])
+})
+
 it('has pages of thirty, with two queries for each', async () => {
   for (let year = 2024; year > 1990; year--) await notesOn(`${year}-01-01`, year % 2 ? raft : 'Only words.')
 
@@ -104,6 +137,9 @@ it('gives other pages the latest notes and the events held since, or else the la
   expect(await latest()).toEqual(['2024-04-01', '2024-02-01'])
 
   for (const month of ['05', '06', '07']) await withoutNotesOn(`2024-${month}-01`)
+  expect(await latest()).toEqual(['2024-07-01', '2024-06-01', '2024-05-01', '2024-02-01'])
+
+  await db().notes.updateMany({ data: { status: 'draft' } })
   expect(await latest()).toEqual(['2024-07-01', '2024-06-01', '2024-05-01', '2024-04-01'])
 })
 
