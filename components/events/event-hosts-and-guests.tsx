@@ -17,12 +17,16 @@ type Props = {
   past: boolean
 }
 
+/** A past event names no host: the site knows only today's, who may have taken over since. */
 export function EventHostsAndGuests({ event, site, gathering: { names, showsAvatars }, past }: Props): ReactNode {
   const count = event.status === 'cancelled' ? '' : attendanceText(event, past)
+  const hasGuests = names.length > 0 || count !== ''
+  if (past && !hasGuests) return null
+
   return (
     <div className="event-people">
-      <HostedBy site={site} showsAvatars={showsAvatars} />
-      {names.length > 0 || count ? (
+      {past ? null : <HostedBy site={site} showsAvatars={showsAvatars} />}
+      {hasGuests ? (
         <div className="people-row">
           {showsAvatars && names.length > 0 ? (
             <Avatars names={names} total={event.going} most={3} />

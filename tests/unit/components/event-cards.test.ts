@@ -80,14 +80,14 @@ it('names the hosts on the next event’s card until someone is going', () => {
   expect(card(1)).not.toContain('Hosted by')
 })
 
-it('says who came to a past event, or else counts its RSVPs', () => {
+it('says who came to a past event, or else counts its RSVPs, and names no host', () => {
   const said = (change: Partial<EventView>) =>
     text(
       createElement(EventHostsAndGuests, { event: anEvent(change), site, gathering: gathering([], true), past: true }),
     )
-  expect(said({ going: 5, came: 3 })).toMatch(/3 people came$/)
-  expect(said({ going: 5 })).toMatch(/5 RSVPs$/)
-  expect(said({ going: 5, status: 'cancelled' })).toMatch(/Bo Li$/)
+  expect(said({ going: 5, came: 3 })).toBe('3 people came')
+  expect(said({ going: 5 })).toBe('5 RSVPs')
+  expect(said({ going: 5, status: 'cancelled' })).toBe('')
 })
 
 it('fills free places with topics of earlier events, while the board takes them', () => {
