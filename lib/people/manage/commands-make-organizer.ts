@@ -15,17 +15,20 @@ import { t } from '#lib/translation/t'
 // Not translated: it is stored and compared.
 const commandLineBrowser = 'the command line'
 
+type MadeOrganizer = { email: string; link: string; hasOtherOrganizers: boolean }
+
 /**
  * Makes the person with this address an organizer, for `npm run organizer`. Returns a sign-in link, in case email
  * doesn't work. Links that this command made for the address earlier stop working.
  */
-export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
+export async function makeOrganizer(address: string): Promise<Result<MadeOrganizer>> {
   const email = parse(emailAddress, address)
   // Not translated: only a command prints it.
   if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')
   return transaction(async (tx) => {
     await promoteToOrganizer(tx, email.value)
-    return ok({ email: email.value, link: await createSignInLink(tx, email.value) })
+    const others = await tx.person.count({ where: { role: 'organizer', email: { not: email.value } } })
+    return ok({ email: email.value, link: await createSignInLink(tx, email.value), hasOtherOrganizers: others > 0 })
   })
 }
 

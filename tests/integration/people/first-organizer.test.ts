@@ -30,6 +30,11 @@ it('promotes an existing member from the command line', async () => {
   expect(await db().person.findMany()).toMatchObject([{ id: mia.id, name: 'Mia', role: 'organizer' }])
 })
 
+it('says whether there are other organizers, one of whom may be the same person’s old account', async () => {
+  expect(valued(await makeOrganizer('old@example.org')).hasOtherOrganizers).toBe(false)
+  expect(valued(await makeOrganizer('new@example.org')).hasOtherOrganizers).toBe(true)
+})
+
 const ana = 'ana@example.org'
 const link = async () =>
   decodeURIComponent(
