@@ -149,6 +149,8 @@ export const paths = {
     `/organize/people${queryString(params)}`,
   organizeAddPerson: () => '/organize/people/new',
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
+  /** An organizer's page with its handover form open. The form leads on to deleting the account. */
+  organizeHandover: (id: string) => `/organize/people/${encodePart(id)}?then=delete#role`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
   organizeMailStatus: (id: string) => `/organize/mail/${encodePart(id)}`,

@@ -6,6 +6,8 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
 import type { HostAndContact, Successor } from '#lib/people/manage/rules-handover'
 import { t } from '#lib/translation/t'
 
@@ -14,6 +16,8 @@ const scope = 'handover'
 type Props = {
   personId: string
   isSelf: boolean
+  /** Whether they came here on the way to deleting the account. The form is then open, and leads back. */
+  deletesNext: boolean
   saved: HostAndContact & { revision: number }
   successors: readonly Successor[]
   action: FormAction
@@ -22,7 +26,7 @@ type Props = {
 /**
  * The form that demotes an organizer to member. It asks for a successor, and the site's new hosts and contact email.
  */
-export function HandoverForm({ personId, isSelf, saved, successors, action }: Props): ReactNode {
+export function HandoverForm({ personId, isSelf, deletesNext, saved, successors, action }: Props): ReactNode {
   const only = successors.length === 1 ? successors[0] : undefined
   const { hosts, contactEmail } = only ?? saved
   const initial = {
@@ -38,7 +42,8 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
   if (successors.length === 0)
     return (
       <p className="text-muted">
-        {t('You’re the only organizer. To step down, make someone else an organizer first.')}
+        {t('You’re the only organizer. To step down, make someone else an organizer first.')}{' '}
+        <TextLink href={paths.organizePeople()}>{t('Add an organizer')}</TextLink>
       </p>
     )
 
@@ -52,12 +57,13 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
   }
   const label = isSelf ? t('Step down') : t('Make member')
   return (
-    <details className="fold" open={Boolean(failure)}>
+    <details className="fold" open={deletesNext || Boolean(failure)}>
       <summary>{label}</summary>
       <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
         <ErrorSummary failure={failure} scope={scope} />
         <input type="hidden" name="personId" value={personId} />
         <input type="hidden" name="revision" value={typed.revision} />
+        {deletesNext ? <input type="hidden" name="then" value="delete" /> : null}
         {/* React ignores changes to a select's default value. Changing the key remounts it with the new one. */}
         <Select
           key={typed.successorId}
@@ -76,7 +82,7 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
         <TextInput
           {...field('hosts')}
           label={t('Hosted by')}
-          hint={t('Every event shows this. If empty, the community’s name.')}
+          hint={t('Upcoming events show this. If empty, the community’s name.')}
           optional
         />
         <TextInput
@@ -87,10 +93,15 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
           autoComplete="off"
           optional
         />
+        <p>{t('“Who runs this” stays as it is. Check it in Site settings.')}</p>
         <p>
           {isSelf
-            ? t('You lose access to Organize right away. Only another organizer can give it back.')
-            : t('They lose access to Organize right away. You can make them an organizer again.')}
+            ? t(
+                'You and your access tokens lose access to Organize right away. Only another organizer can give it back.',
+              )
+            : t(
+                'They and their access tokens lose access to Organize right away. You can make them an organizer again.',
+              )}
         </p>
         <div>
           <SubmitButton variant="danger">{label}</SubmitButton>

@@ -120,7 +120,8 @@ export type MailPayloads = {
   /** `saved` means that someone had saved notes before the board closed, so no draft was generated. */
   'notes-drafted': { eventId: string; saved?: boolean }
   'role-changed': { role: 'member' | 'organizer' }
-  'handed-over': { fromId: string }
+  /** `stoppedTokens` has names rather than ids, since tokens are deleted with their owner's account. */
+  'handed-over': { fromId: string; stoppedTokens?: string[] }
   'offer-request': { offerId: string }
   'offer-arrived': { offerId: string }
   'offer-answered': { offerId: string }

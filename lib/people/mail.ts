@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
-import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
+import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { findAddressChange } from '#lib/people/account/email-change'
 import {
@@ -16,9 +16,10 @@ import {
 } from '#lib/people/account/rules-email-change'
 import { isSignInRequestOpen, signInTokenScope } from '#lib/people/person/rules'
 import { findPerson, findPersonByEmail, findSignInRequest } from '#lib/people/person/store'
-import { getSite } from '#lib/site/queries'
+import { getSite, getSiteTexts } from '#lib/site/queries'
 import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
+import { joinWithAnd } from '#lib/wording'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'handed-over' | 'address-from' | 'address-to' | 'address-changed'
 
@@ -32,6 +33,22 @@ const findChangeIfOpen = async (changeId: string) => {
 
 const becauseEmailEntered = () => t('You got this email because someone entered your email address on our site.')
 const becauseHasAccount = () => t('You got this email because you have an account with us.')
+
+async function creditsReminder(): Promise<MailBlock[]> {
+  const { credits } = await getSiteTexts(visitor)
+  if (!credits.markdown) return []
+
+  return [{ text: t('“Who runs this” stays as it is. Check it in Site settings.') }]
+}
+
+function stoppedTokensNote(names: readonly string[]): MailBlock[] {
+  if (names.length === 0) return []
+
+  const text = t('Their access tokens have stopped: {names}. Create new ones for the programs you still use.', {
+    names: joinWithAnd(names.map(isolateBidi)),
+  })
+  return [{ text, links: [{ label: t('Integrations'), url: env().siteUrl + paths.organizeIntegrations() }] }]
+}
 
 export const peopleMails: Pick<MailTemplates, Kinds> = {
   'sign-in': async ({ requestId }) => {
@@ -161,7 +178,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       t('You got this email because this was the email address of your account.'),
     )
   },
-  'handed-over': async ({ fromId }, to) => {
+  'handed-over': async ({ fromId, stoppedTokens = [] }, to) => {
     const successor = await findPersonByEmail(db(), to)
     if (successor?.role !== 'organizer' || successor.removedAt) return null
     const site = await getSite(visitor)
@@ -180,7 +197,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
                 'An organizer has left the organizers, and you’re taking over. You’ll get the calendar invites for their events.',
               ),
         },
-        { text: t('Events say “Hosted by {hosts}”.', { hosts: isolateBidi(site.hosts || site.name) }) },
+        { text: t('Upcoming events say “Hosted by {hosts}”.', { hosts: isolateBidi(site.hosts || site.name) }) },
         {
           text: site.contactEmail
             ? t('The contact address is {email}. Everyone can see it, and replies go there.', {
@@ -188,6 +205,8 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
               })
             : t('The site has no contact address.'),
         },
+        ...(await creditsReminder()),
+        ...stoppedTokensNote(stoppedTokens),
         { link: { label: t('Review settings'), url: env().siteUrl + paths.organizeSettings() } },
       ],
       organizerFooter(),

@@ -14,7 +14,7 @@ import { findRsvp } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
 import { isUntouchedDraft } from '#lib/notes/store'
-import { checkRoleChange, noSuchPerson } from '#lib/people/person/rules'
+import { noSuchPerson } from '#lib/people/person/rules'
 import { lockOrganizers, lockPerson } from '#lib/people/person/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
@@ -24,22 +24,24 @@ import { isRecentSignIn, recentSignInRequiredError } from './rules.ts'
 import * as store from './store-delete-person.ts'
 
 const wrongAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
+const stillOrganizer = (message: string) => fail('conflict', 'still-organizer', message)
 
 /**
  * Deletes the actor's account: all stored data about them, and their name wherever it appears. Requires a recent sign-in,
- * which proves access to the mailbox, and the typed address, which confirms the intent.
+ * which proves access to the mailbox, and the typed address, which confirms the intent. An organizer steps down first, so
+ * that someone takes over as host and contact.
  * @param input.words - whether to delete the text of their topics and notes too
  */
 export async function deleteOwnAccount(actor: Actor, input: { email: string; words: boolean }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
-    const organizers = await lockOrganizers(tx)
     const person = await store.lockForDeletion(tx, actor.id)
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
+    if (person.role === 'organizer') return stillOrganizer(t('Step down as an organizer first.'))
     if (!isRecentSignIn(began, await readDatabaseTime(tx))) return recentSignInRequiredError()
     if (person.email !== input.email) return wrongAddress(t('That’s not your email address. Type the one shown above.'))
-    return checkNotLastOrganizer(person, organizers)
+    return ok(person)
   }
   // Log the deletion without an actor, because the person no longer exists. The audit entry still has their id, which
   // tells whom to delete again if restoring a backup brings their data back.
@@ -59,16 +61,12 @@ export async function deletePersonAsOrganizer(
     if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can erase someone’s data.'))
     const person = await store.lockForDeletion(tx, input.personId)
     if (!person) return noSuchPerson()
+    if (person.role === 'organizer') return stillOrganizer(t('They’re an organizer. Make them a member first.'))
     if (person.email !== input.email)
       return wrongAddress(t('That’s not their email address. Type the one shown above.'))
-    return checkNotLastOrganizer(person, organizers)
+    return ok(person)
   }
   return deletePerson(input.personId, input.words, checkAllowed, actor)
-}
-
-function checkNotLastOrganizer(person: Person, organizers: readonly string[]): Result<Person> {
-  const verdict = checkRoleChange(organizers, { personId: person.id, role: 'member' })
-  return verdict.ok ? ok(person) : verdict
 }
 
 /**

@@ -9,7 +9,7 @@ import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { isRecentSignIn, visibleTopicTitleFor } from './rules.ts'
 import * as store from './store-data-download.ts'
-import { countOrganizers, listEmailAddressesOfPerson, readSessionStart } from './store-delete-person.ts'
+import { listEmailAddressesOfPerson, readSessionStart } from './store-delete-person.ts'
 
 /** All stored data about a person, with readable names; dates in ISO 8601. */
 export type OwnData = Record<string, unknown> & { about: string; profile: object }
@@ -120,15 +120,12 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
 }
 
 /**
- * What the "delete account" page needs to know: whether the actor signed in recently, is the last organizer, or is the
- * site's contact. The deletion itself checks the first two again.
+ * What the "delete account" page needs to know: whether the actor signed in recently, and whether they are the site's
+ * contact. The deletion itself checks the sign-in again.
  */
-export async function getAccountDeletionEligibility(
-  actor: Actor,
-): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {
-  if (actor.kind !== 'member') return { recent: false, lastOrganizer: false, isContact: false }
+export async function getAccountDeletionEligibility(actor: Actor): Promise<{ recent: boolean; isContact: boolean }> {
+  if (actor.kind !== 'member') return { recent: false, isContact: false }
   const began = await readSessionStart(db(), actor.sessionId)
-  const last = actor.role === 'organizer' && (await countOrganizers(db())) === 1
   const isContact = (await getSite(actor)).contactEmail === actor.email
-  return { recent: began !== null && isRecentSignIn(began, new Date()), lastOrganizer: last, isContact }
+  return { recent: began !== null && isRecentSignIn(began, new Date()), isContact }
 }

@@ -66,7 +66,3 @@ export async function listEmailAddressesOfPerson(tx: Tx, personId: string, email
        AND NOT EXISTS (SELECT 1 FROM "Person" p WHERE p."email" = c."oldEmail" AND p."id" <> c."personId")`
   return [...new Set([email, ...rows.map((row) => row.email)])]
 }
-
-export async function countOrganizers(tx: Tx): Promise<number> {
-  return tx.person.count({ where: { role: 'organizer', removedAt: null } })
-}

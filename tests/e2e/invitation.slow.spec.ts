@@ -5,7 +5,7 @@ import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/browse
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
-import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, readEvent, signInAs, signInByMail } from '#tests/support/sites/site'
 
 // What a phone's browser leaves for the page.
 test.use({ viewport: { width: 390, height: 664 } })
@@ -101,7 +101,10 @@ test('an organizer writes to subscribers without an event', async ({ page, reque
   expect((await awaitMail(request, email, /Summer break/)).text).toContain('See you in the fall.')
 })
 
-test('an organizer finds a subscriber by name, and makes them an organizer', async ({ page, request }) => {
+test('an organizer finds a subscriber by name and makes them an organizer, who steps down to delete the account', async ({
+  page,
+  request,
+}) => {
   const email = freshAddress('listed')
   const name = `Noor ${newId().slice(-12)}`
   await rowsOf(
@@ -119,6 +122,22 @@ test('an organizer finds a subscriber by name, and makes them an organizer', asy
   await page.getByRole('button', { name: 'Make organizer' }).click()
   await expect(row).toContainText('Organizer')
   await awaitMail(request, email, /You’re an organizer now/)
-  // Other tests share this site, and count its organizers.
-  await rowsOf(await siteDatabase(), 'DELETE FROM "Person" WHERE email = $1', [email])
+
+  // Noor must leave again: other tests share this site, and count its organizers.
+  await page.context().clearCookies()
+  await signInByMail(page.request, email, name)
+  await page.goto('/settings')
+  await page.locator('main summary', { hasText: 'Email address' }).click()
+  await expect(page.getByText('Lost your old mailbox?')).toBeVisible()
+  await expect(page.getByLabel('I can’t open my old mailbox')).toHaveCount(0)
+
+  await page.goto('/settings/delete')
+  await page.getByRole('link', { name: 'Step down' }).click()
+  const successor = page.getByLabel('Who takes over?')
+  await expect(successor).toBeInViewport()
+  await successor.selectOption({ index: (await successor.locator('option').count()) - 1 })
+  await page.getByRole('button', { name: 'Step down' }).click()
+  await page.getByLabel('Type your email address to confirm').fill(email)
+  await page.getByRole('button', { name: 'Delete my account' }).click()
+  await expect(page.getByRole('heading', { name: 'Your account is deleted' })).toBeVisible()
 })

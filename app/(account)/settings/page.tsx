@@ -85,7 +85,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
             <PendingEmailChange change={waiting} ask={askForAddressAgain} cancel={callOffAddress} />
           </SettingsFold>
         ) : (
-          <EmailChangeForm email={actor.email} action={askForAddress} />
+          <EmailChangeForm email={actor.email} isOrganizer={actor.role === 'organizer'} action={askForAddress} />
         )}
         <CalendarFold actor={actor} community={site.name} />
         <SettingsFold id="devices" title={t('Your devices')} summary={formatNumber(sessions.length)}>

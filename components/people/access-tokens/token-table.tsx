@@ -2,11 +2,12 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
+import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { TokenView } from '#lib/people/account/schema-access-tokens'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 
 type Props = { tokens: readonly TokenView[]; zone: string; revoke: FormAction }
@@ -22,11 +23,14 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
         { label: t('Last used') },
         { label: t('Revoke'), hideLabel: true },
       ]}
-      rows={tokens.map(({ id, name, owner, createdAt, usedAt }) => ({
+      rows={tokens.map(({ id, name, owner, createdAt, usedAt, isStopped }) => ({
         key: id,
         cells: [
-          <span key="name" dir="auto" className="font-semibold wrap-anywhere">
-            {name}
+          <span key="name">
+            <span dir="auto" className="font-semibold wrap-anywhere">
+              {name}
+            </span>
+            {isStopped ? <StoppedNote owner={owner} /> : null}
           </span>,
           <span key="created">
             <OnPhone words={withLabel(t('Created'), formatTimestamp(createdAt, zone, null))}>
@@ -55,5 +59,15 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
         ],
       }))}
     />
+  )
+}
+
+function StoppedNote({ owner }: { owner: string }): ReactNode {
+  return (
+    <>
+      {' '}
+      <Badge tone="no">{tIn('access token', 'Stopped')}</Badge>
+      <CellNote>{t('{name} is no longer an organizer.', { name: owner })}</CellNote>
+    </>
   )
 }

@@ -9,8 +9,10 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { t } from '#lib/translation/t'
 
+type Props = { email: string; isOrganizer: boolean; action: FormAction }
+
 /** The form in its fold, which opens to show an error. `email` is the current address. */
-export function EmailChangeForm({ email, action }: { email: string; action: FormAction }): ReactNode {
+export function EmailChangeForm({ email, isOrganizer, action }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (
     <SettingsFold id="address" title={t('Email address')} summary={email} open={failure !== null}>
@@ -25,14 +27,20 @@ export function EmailChangeForm({ email, action }: { email: string; action: Form
           autoComplete="off"
           required
         />
-        <Checkbox
-          key={`gone-${typed.oldIsGone}`}
-          scope="address"
-          name="oldIsGone"
-          label={t('I can’t open my old mailbox')}
-          hint={t('Then confirm only from the new one. The change takes three days.')}
-          defaultChecked={typed.oldIsGone === 'on'}
-        />
+        {isOrganizer ? (
+          <p className="text-fine text-muted">
+            {t('Lost your old mailbox? Add your new address as an organizer, then step down and hand over to it.')}
+          </p>
+        ) : (
+          <Checkbox
+            key={`gone-${typed.oldIsGone}`}
+            scope="address"
+            name="oldIsGone"
+            label={t('I can’t open my old mailbox')}
+            hint={t('Then confirm only from the new one. The change takes three days.')}
+            defaultChecked={typed.oldIsGone === 'on'}
+          />
+        )}
         <div>
           <SubmitButton variant="secondary">{t('Change email address')}</SubmitButton>
         </div>

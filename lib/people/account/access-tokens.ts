@@ -45,9 +45,19 @@ export async function getAccessTokens(actor: Actor): Promise<Result<TokenView[]>
 
 async function listTokens(): Promise<TokenView[]> {
   const rows = await db().accessToken.findMany({
-    select: { id: true, name: true, createdAt: true, usedAt: true, person: { select: { name: true, email: true } } },
+    select: {
+      id: true,
+      name: true,
+      createdAt: true,
+      usedAt: true,
+      person: { select: { name: true, email: true, role: true } },
+    },
     orderBy: [{ createdAt: 'desc' }, { id: 'asc' }],
     take: 1_000,
   })
-  return rows.map(({ person, ...row }) => ({ ...row, owner: person.name || person.email }))
+  return rows.map(({ person, ...row }) => ({
+    ...row,
+    owner: person.name || person.email,
+    isStopped: person.role !== 'organizer',
+  }))
 }

@@ -29,7 +29,13 @@ export async function handOver(
   }
   // The calendar invites of these events and series follow within minutes.
   await tx.owner.updateMany({ where: { personId: from.id }, data: { personId: successor.id } })
-  if (successor.id !== actor.id)
-    await enqueueMail(tx, { kind: 'handed-over', to: successor.email, payload: { fromId: from.id } })
+  if (successor.id !== actor.id) await emailSuccessor(tx, from, successor)
   return ok(null)
+}
+
+async function emailSuccessor(tx: Tx, from: Person, successor: Person): Promise<void> {
+  const tokens = await tx.accessToken.findMany({ where: { personId: from.id }, orderBy: { name: 'asc' } })
+  const payload = { fromId: from.id, stoppedTokens: tokens.map(({ name }) => name) }
+
+  await enqueueMail(tx, { kind: 'handed-over', to: successor.email, payload })
 }

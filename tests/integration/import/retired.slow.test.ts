@@ -6,6 +6,7 @@ import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { importFile } from '#lib/import/run/commands'
 import type { ImportOptions } from '#lib/import/schema'
+import { setRole } from '#lib/people/commands'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { seedEmptySite } from '#lib/sample/seed'
@@ -72,6 +73,7 @@ it('leaves them out of an earlier export, with their roles and RSVPs', async () 
   await db().suppressedAddress.create({ data: { email: ana.email, reason: 'No such mailbox' } })
   const files = await exported()
   await db().event.deleteMany()
+  valued(await setRole(ana, { personId: ana.id, role: 'member' }))
   await leave(ana)
   await changeAddress(bo, 'bo@new.example.org')
   await leave(cy)

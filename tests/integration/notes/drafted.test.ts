@@ -3,6 +3,7 @@ import { runBoardCommand } from '#lib/board/commands'
 import { db } from '#lib/db/client'
 import { publishNotes, saveNotesDraft } from '#lib/notes/editing/commands'
 import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
+import { setRole } from '#lib/people/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/integration/support/board'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
@@ -66,6 +67,7 @@ async function aDraftWithZora() {
   expect(await draft()).toMatch(/> How do you cope\?.*Share a list \(Zora\)/s)
   const forget = async () => {
     const { id: personId, email } = await db().person.findUniqueOrThrow({ where: { id: zora.personId } })
+    valued(await setRole(olga, { personId, role: 'member' }))
     valued(await deletePersonAsOrganizer(olga, { personId, email, words: true }))
     await runDueJobs()
   }

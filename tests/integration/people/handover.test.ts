@@ -1,9 +1,13 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { makeAccessToken } from '#lib/people/account/access-tokens'
 import { setRole } from '#lib/people/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
+import { saveSiteSettings } from '#lib/site/commands'
+import { siteSettings } from '#lib/site/schema'
 import { createSite, readSite } from '#lib/site/store'
-import { queued } from '#tests/integration/support/mails'
+import { deliver, mailbox, queued } from '#tests/integration/support/mails'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 async function twoOrganizers() {
@@ -40,4 +44,30 @@ it('changes nothing without another organizer as successor, or after the setting
   expect(await readSite(db())).toMatchObject({ hosts: 'Olga', contactEmail: olga.email })
   expect(await db().person.count({ where: { role: 'organizer' } })).toBe(2)
   expect(await queued()).toEqual([])
+})
+
+it('names “Who runs this” and the tokens that stopped, even if their owner has deleted the account since', async () => {
+  const { olga, noor, leave } = await twoOrganizers()
+  const settings = { name: 'Coffee', timeZone: 'UTC', accent: '#aa5500', credits: 'Olga started it.', revision: 0 }
+  valued(await saveSiteSettings(olga, siteSettings.parse(settings)))
+  for (const name of ['Planner', 'Chat bot']) valued(await makeAccessToken(olga, name))
+  valued(await makeAccessToken(noor, 'Backup'))
+  valued(await leave({ revision: 1 }))
+  valued(await deleteOwnAccount(olga, { email: olga.email, words: false }))
+
+  await deliver()
+  const [mail] = await mailbox(noor.email)
+  expect(mail?.text).toContain('“Who runs this”')
+  expect(mail?.text).toMatch(/Chat bot.*Planner.*\/organize\/integrations/s)
+  expect(mail?.text).not.toContain('Backup')
+})
+
+it('names neither if there is no such text and no token', async () => {
+  const { noor, leave } = await twoOrganizers()
+  valued(await leave())
+
+  await deliver()
+  const [mail] = await mailbox(noor.email)
+  expect(mail?.subject).toContain('taking over')
+  expect(mail?.text).not.toMatch(/Who runs this|token/)
 })

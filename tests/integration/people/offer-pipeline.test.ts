@@ -3,6 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
+import { setRole } from '#lib/people/commands'
 import { addOfferNote, deleteOfferNote, replyToOfferByEmail } from '#lib/people/offers/commands-manage-offers'
 import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queries'
 import { offerStates } from '#lib/people/offers/view'
@@ -125,6 +126,7 @@ it('keeps what a former organizer wrote, without their name', async () => {
   valued(await replyToOfferByEmail(olga, { id, text: 'Gladly.' }))
   valued(await replyToOfferByEmail(olga, { id, text: 'In March?', seen: 1 }))
   valued(await addOfferNote(olga, { id, text: 'She has a key.' }))
+  valued(await setRole(olga, { personId: olga.id, role: 'member' }))
   valued(await deleteOwnAccount(olga, { email: olga.email, words: false }))
   const { emails, notes } = valued(await getOffer(ole, id))
   expect([...emails, ...notes].map(({ by }) => by)).toEqual([null, null, null])

@@ -193,12 +193,23 @@ it('requires a recent sign-in and the typed address', async () => {
   expect(await db().person.count()).toBe(0)
 })
 
-it('keeps the last organizer, even if all leave at once', async () => {
+it('deletes an organizer only once they are a member again', async () => {
+  const [olga, ole] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer')]
+  expect(codeOf(await leave(olga))).toBe('still-organizer')
+  const wish = { personId: olga.id, email: olga.email, words: false }
+  expect(codeOf(await deletePersonAsOrganizer(ole, wish))).toBe('still-organizer')
+
+  valued(await setRole(olga, { personId: olga.id, role: 'member' }))
+  valued(await leave(olga))
+  expect(codeOf(await leave(ole))).toBe('still-organizer')
+})
+
+it('keeps an organizer, even if all leave at once', async () => {
   for (let round = 0; round < 5; round++) {
     await db().person.deleteMany()
     const [olga, ole] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer')]
     const done = await Promise.all([leave(olga), leave(ole), setRole(olga, { personId: ole.id, role: 'member' })])
-    expect(done.map(codeOf)).toContain('last-organizer')
+    expect(done.map(codeOf)).toContain('still-organizer')
     expect(await db().person.count({ where: { role: 'organizer' } })).toBe(1)
   }
 })

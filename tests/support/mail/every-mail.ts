@@ -277,6 +277,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   ],
   'handed-over': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { fromId: world.bystander.id } },
+    { to: emailOf(world.personIds.organizer), payload: { fromId: world.bystander.id, stoppedTokens: ['Ημερολόγιο'] } },
   ],
   'role-changed': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { role: 'organizer' } },

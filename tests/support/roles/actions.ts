@@ -66,7 +66,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   '(account)/settings/actions.ts endTheOthers': { cells: anybody, plain: true, uncounted: true },
   '(account)/settings/delete/actions.ts deleteMe': {
-    cells: signedIn,
+    cells: 'sign-in-first sign-in-first done done done done still-organizer',
     send: ({ personIds }, role) => ({ email: `${personIds[role]}@example.org` }),
   },
   '(site)/events/[slug]/actions.ts saveSeat': {

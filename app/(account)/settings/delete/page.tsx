@@ -6,7 +6,6 @@ import { DeleteAccountForm } from '#components/privacy/delete-account-form.tsx'
 import { Prose } from '#components/privacy/prose-wrapper.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
@@ -19,7 +18,9 @@ export const generateMetadata = (): Metadata => ({ title: t('Delete my account')
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
   if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <AccountDeletedPage />
   const actor = await requireMember(paths.forgetMe())
-  const { recent, lastOrganizer, isContact } = await getAccountDeletionEligibility(actor)
+  if (actor.role === 'organizer') return <StepDownFirstPage personId={actor.id} />
+
+  const { recent, isContact } = await getAccountDeletionEligibility(actor)
   return (
     <Page width="text">
       <PageHeader title={t('Delete my account')} kicker={<span className="wrap-anywhere">{actor.email}</span>} />
@@ -48,15 +49,7 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
         </ul>
       </Prose>
       <div className="mt-8">
-        {lastOrganizer ? (
-          <Notice tone="warning" title={t('You’re the only organizer.')}>
-            <p>
-              {t(
-                'Someone has to run this site. Make someone else an organizer first. Then you can delete your account.',
-              )}
-            </p>
-          </Notice>
-        ) : recent ? (
+        {recent ? (
           <Card>
             <DeleteAccountForm action={deleteMe} />
           </Card>
@@ -73,6 +66,18 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
           </Card>
         )}
       </div>
+    </Page>
+  )
+}
+
+function StepDownFirstPage({ personId }: { personId: string }): ReactNode {
+  return (
+    <Page width="text">
+      <PageHeader
+        title={t('Delete my account')}
+        lead={t('You’re an organizer. Step down and choose who takes over, then you can delete your account.')}
+      />
+      <ButtonLink href={paths.organizeHandover(personId)}>{t('Step down')}</ButtonLink>
     </Page>
   )
 }

@@ -31,7 +31,7 @@ export async function changeRole(_before: FormState, form: FormData): Promise<Fo
 export async function stepDown(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, handoverBody, {
     command: (actor, { personId, ...handover }) => setRole(actor, { personId, role: 'member', handover }),
-    done: ({ personId }) => redirectAfterRoleChange(personId, 'member'),
+    done: ({ personId }, _value, { then }) => redirectAfterRoleChange(personId, 'member', then === 'delete'),
     stale: async (actor) => {
       const { hosts, contactEmail, revision } = await getSite(actor)
       return {
@@ -50,10 +50,16 @@ export async function stepDown(_before: FormState, form: FormData): Promise<Form
 }
 
 /** Redirects after a role change. An organizer who demoted themselves must leave the organizer pages. */
-async function redirectAfterRoleChange(personId: string, role: 'member' | 'organizer'): Promise<never> {
+async function redirectAfterRoleChange(
+  personId: string,
+  role: 'member' | 'organizer',
+  deletesNext = false,
+): Promise<never> {
   const actor = await currentActor()
   const steppedDown = role === 'member' && actor.kind === 'member' && actor.id === personId
-  redirect(steppedDown ? paths.home() : `${paths.organizePerson(personId)}?done=${role}`)
+  if (steppedDown) redirect(deletesNext ? paths.forgetMe() : paths.home())
+
+  redirect(deletesNext ? paths.organizeErase(personId) : `${paths.organizePerson(personId)}?done=${role}`)
 }
 
 /** Hides a person's name from others, or shows it again. */

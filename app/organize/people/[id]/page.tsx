@@ -43,7 +43,7 @@ export default async function PersonPage({
   const account = accountId ? await getPersonForOrganizer(actor, accountId) : null
   if (account && !account.ok) return refusedPage(account.failure)
   const { person, rsvps = [], past = [] } = account?.value ?? {}
-  const { done, at } = await searchParams
+  const { done, at, then } = await searchParams
   const site = await currentSite()
   const zone = actor.timeZone ?? site.timeZone
   const email = (person ?? subscriber)?.email ?? ''
@@ -116,6 +116,7 @@ export default async function PersonPage({
           person={person}
           blockSection={isMembersOnly(site) ? null : blockSection}
           savedAt={String(at)}
+          deletesNext={then === 'delete'}
         />
       ) : null}
     </Page>
@@ -131,9 +132,21 @@ function accountDetails({ role, createdAt, removedAt }: ManagedPerson, zone: str
 }
 
 /** Changing `savedAt` resets the tags form. */
-type AccountFormsProps = { actor: Member; person: ManagedPerson; blockSection: ReactNode; savedAt: string }
+type AccountFormsProps = {
+  actor: Member
+  person: ManagedPerson
+  blockSection: ReactNode
+  savedAt: string
+  deletesNext: boolean
+}
 
-async function AccountForms({ actor, person, blockSection, savedAt }: AccountFormsProps): Promise<ReactNode> {
+async function AccountForms({
+  actor,
+  person,
+  blockSection,
+  savedAt,
+  deletesNext,
+}: AccountFormsProps): Promise<ReactNode> {
   const { hosts, contactEmail, revision } = await currentSite()
   const { id } = person
   const removed = person.removedAt !== null
@@ -143,11 +156,12 @@ async function AccountForms({ actor, person, blockSection, savedAt }: AccountFor
         <TagsForm key={savedAt} person={person} changeTags={changeTags} />
       </Section>
       {removed ? null : (
-        <Section title={t('Role')}>
+        <Section id="role" title={t('Role')}>
           {person.role === 'organizer' ? (
             <HandoverForm
               personId={id}
               isSelf={actor.id === id}
+              deletesNext={deletesNext}
               saved={{ hosts, contactEmail, revision }}
               successors={await getSuccessors(actor, person)}
               action={stepDown}

@@ -7,6 +7,7 @@ import { ErasePersonForm } from '#components/organize/erase-person-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
+import type { ManagedPerson } from '#lib/people/manage/view'
 import { getPersonDetails } from '#lib/people/queries'
 import { t } from '#lib/translation/t'
 import { forget } from './actions.ts'
@@ -27,16 +28,28 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
         title={name || t('No name yet')}
         lead={<span className="wrap-anywhere">{email}</span>}
       />
-      {actor.id === id ? (
-        <Notice tone="warning" title={t('That’s you.')}>
-          <TextLink href={paths.forgetMe()}>{t('Delete your account in Settings')}</TextLink>
-        </Notice>
-      ) : (
-        <ErasePersonForm personId={id} forget={forget} />
-      )}
+      <EraseFormOrFirstStep person={person.value} isSelf={actor.id === id} />
       <p className="mt-10">
         <TextLink href={paths.organizePerson(id)}>{t('Back to this person')}</TextLink>
       </p>
     </Page>
   )
+}
+
+function EraseFormOrFirstStep({ person, isSelf }: { person: ManagedPerson; isSelf: boolean }): ReactNode {
+  if (isSelf)
+    return (
+      <Notice tone="warning" title={t('That’s you.')}>
+        <TextLink href={paths.forgetMe()}>{t('Delete your account in Settings')}</TextLink>
+      </Notice>
+    )
+
+  if (person.role === 'organizer')
+    return (
+      <Notice tone="warning" title={t('They’re an organizer. Make them a member first.')}>
+        <TextLink href={paths.organizeHandover(person.id)}>{t('Make member')}</TextLink>
+      </Notice>
+    )
+
+  return <ErasePersonForm personId={person.id} forget={forget} />
 }
