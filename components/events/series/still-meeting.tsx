@@ -51,8 +51,8 @@ export function BreakEffects({
     <div className="grid gap-1">
       <p>{t('A break lasts until you resume. Regulars and subscribers stay.')}</p>
       <ul className="list-disc ps-5 empty:hidden">
-        {skipped.length > 0 ? <li>{t('It skips {days}.', { days: skipped.join(' · ') })}</li> : null}
-        {canceled.length > 0 ? <li>{t('It cancels {days}.', { days: canceled.join(' · ') })}</li> : null}
+        {skipped.length > 0 ? <li>{t('It skips {days}.', { days: joinWithAnd(skipped) })}</li> : null}
+        {canceled.length > 0 ? <li>{t('It cancels {days}.', { days: joinWithAnd(canceled) })}</li> : null}
         {emailed.length > 0 ? <li>{t('We email {people}.', { people: joinWithAnd(emailed) })}</li> : null}
       </ul>
     </div>

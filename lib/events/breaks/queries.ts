@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { formatDay, formatEventTime } from '#lib/date-format'
+import { formatEventTime, formatMonthAndDay } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { previewChanges } from '#lib/events/changes/queries'
@@ -26,7 +26,7 @@ export async function previewBreak(actor: Actor, seriesId: string): Promise<Brea
   )
   const { readers, invited } = (await previewChanges(actor, cancellations)).confirmation
 
-  const daysOf = (some: Change[]) => some.map(({ event }) => formatDay(event.startsAt, event.timeZone))
+  const daysOf = (some: Change[]) => some.map(({ event }) => formatMonthAndDay(event.startsAt, event.timeZone))
   return { skipped: daysOf(skips), canceled: daysOf(cancellations), readers, invited: invited?.count ?? 0 }
 }
 

@@ -36,8 +36,8 @@ it('skips the dates that no one has heard of, cancels the others, and adds none'
   await runDueJobs()
 
   expect(await previewBreak(olga, id)).toEqual({
-    canceled: ['Thursday, January 8, 2099'],
-    skipped: ['Thursday, February 12, 2099', 'Thursday, March 12, 2099'],
+    canceled: ['January 8'],
+    skipped: ['February 12', 'March 12'],
     readers: '1 person going',
     invited: 1,
   })
