@@ -43,6 +43,7 @@ for (const scripts of [true, false]) {
       await expect(page.getByText('The event is back.')).toBeVisible()
 
       await page.getByLabel('Start', { exact: true }).fill('17:30')
+      await expect(page.getByLabel('End', { exact: true })).toHaveValue(scripts ? '18:30' : '19:00')
       await page.getByRole('button', { name: 'Preview dates' }).click()
       await expect(page.getByText('4 events change. No one gets an email.')).toBeVisible()
       await page.getByRole('button', { name: 'Save series' }).click()

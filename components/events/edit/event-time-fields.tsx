@@ -3,6 +3,7 @@ import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import { t, tIn } from '#lib/translation/t'
+import { useEndFollowsStart } from './use-end-follows-start.ts'
 
 type Props = {
   field: (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue: string | undefined }
@@ -19,9 +20,15 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
     startTime: startTime.defaultValue ?? '',
     endTime: endTime.defaultValue ?? '',
   })
-  const watch = (name: keyof typeof typed) => ({
-    onChange: ({ target }: { target: HTMLInputElement }) => setTyped((before) => ({ ...before, [name]: target.value })),
-  })
+  const { start, end, onStartChanged, onStartLeft, onEndChanged } = useEndFollowsStart()
+  const changeStart = ({ target }: { target: HTMLInputElement }): void => {
+    setTyped((before) => ({ ...before, startTime: target.value }))
+    onStartChanged()
+  }
+  const changeEnd = ({ target }: { target: HTMLInputElement }): void => {
+    setTyped((before) => ({ ...before, endTime: target.value }))
+    onEndChanged()
+  }
   const [isSuggested, setSuggested] = useState(isNew)
   const hours = { type: 'time', required: ofSeries, onInput: () => setSuggested(false) }
   /** Clears the prefilled times when a past date is picked, so that no one publishes a made-up time. */
@@ -51,15 +58,18 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
         </div>
         <TextInput
           {...startTime}
-          {...watch('startTime')}
           {...hours}
+          ref={start}
+          onBlur={onStartLeft}
+          onChange={changeStart}
           hint={!typed.startTime && !ofSeries && t('A past event needs none.')}
           label={tIn('noun', 'Start')}
         />
         <TextInput
           {...endTime}
-          {...watch('endTime')}
           {...hours}
+          ref={end}
+          onChange={changeEnd}
           hint={isOvernight && (ofSeries ? t('On the next day.') : endTimeHintOf(typed))}
           label={tIn('noun', 'End')}
         />
