@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { JsonLd } from '#components/ui/json-ld.tsx'
 import { formatWithOffset, localDateOf } from '#lib/dates'
+import { isPlaceUndecided } from '#lib/events/venue/rules'
 import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { isMembersOnly, type SiteView } from '#lib/site/view'
@@ -28,7 +29,10 @@ export function EventJsonLd({ event, url, site }: Props): ReactNode {
   if (isMembersOnly(site)) return null
 
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
-  const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
+  const place =
+    event.place && !isPlaceUndecided(event.place)
+      ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }]
+      : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
   // Contributors get no `@type`, because each may be a person or an organization.
   const contributor = event.with.map((row) => ({

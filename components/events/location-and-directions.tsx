@@ -16,6 +16,7 @@ type Props = { event: { mode: EventMode; place: string | null }; past?: boolean;
 export function LocationRow({ event: { mode, place }, past = false, hint = '', map }: Props): ReactNode {
   const [name, address] = placeParts({ mode, place }, past)
   const rest = [address, !past && hint].filter(Boolean).join('. ')
+  const url = place && map ? mapUrl(place) : null
   return (
     <div className="tile-row">
       <IconTile of={mode === 'online' ? Video : MapPin} />
@@ -26,8 +27,8 @@ export function LocationRow({ event: { mode, place }, past = false, hint = '', m
         <span className="sr-only">{rest && (address ? ', ' : '. ')}</span>
         <span>
           <bdi className="me-1 empty:hidden">{rest}</bdi>{' '}
-          {place && map ? (
-            <a href={mapUrl(place)} rel="noopener nofollow">
+          {url ? (
+            <a href={url} rel="noopener nofollow">
               {t('Open the map')}
             </a>
           ) : null}

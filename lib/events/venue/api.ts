@@ -6,6 +6,7 @@ import { callLinkHint, type EventPageView } from '#lib/events/view'
 import { operation } from '#lib/http/handler/api-operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 import { tField } from '#lib/translation/t'
+import { isPlaceUndecided } from './rules.ts'
 
 /** A place's directions and door code. Organizers edit both; only guests with a seat see the door code. */
 export type Venue = { directions: string; doorCode: string | null; revision: number }
@@ -13,8 +14,10 @@ export type Venue = { directions: string; doorCode: string | null; revision: num
 /** The details that only guests with a seat, moderators and organizers may see. */
 export type EventAccess = { joinUrl: string | null; joinDetails: string | null; doorCode: string | null }
 
-/** A Google Maps URL for a place. Phones open it in their map app, which can give directions. */
-export function mapUrl(place: string): string {
+/** A Google Maps URL for a place. Phones open it in their map app, which can give directions. Null for “TBA”. */
+export function mapUrl(place: string): string | null {
+  if (isPlaceUndecided(place)) return null
+
   return `https://www.google.com/maps/search/?${new URLSearchParams({ api: '1', query: place })}`
 }
 

@@ -19,11 +19,12 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
   const online = details ? [{ text: `${t('How to join online:')}\n${details}` }] : []
   if (!place || mode === 'online') return online
   const { directions = '', doorCode = null } = (await readVenue(place)) ?? {}
+  const url = mapUrl(place)
   return [
     ...online,
     ...(doorCode ? [{ text: t('Door code: {code}', { code: doorCode }) }] : []),
     ...(directions ? [{ text: directions }] : []),
-    { text: t('Not sure how to get there?'), links: [{ label: t('Open the map'), url: mapUrl(place) }] },
+    ...(url ? [{ text: t('Not sure how to get there?'), links: [{ label: t('Open the map'), url }] }] : []),
   ]
 }
 

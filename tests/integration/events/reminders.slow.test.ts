@@ -247,6 +247,18 @@ it.each([
   },
 )
 
+it.each([
+  ['Back room', true],
+  ['To be announced', false],
+])('offers a map of “%s”: %s', async (place, hasMap) => {
+  const ana = await aSeat('Ana', await anEvent({ ...startingIn(20 * hour), mode: 'in-person', place }))
+  await sendDueInvitationsAndReminders()
+  await deliver()
+
+  const [mail] = await mailbox(ana.email)
+  expect(mail?.text.includes('Open the map')).toBe(hasMap)
+})
+
 it('offers the board below “Join the call” an hour before, if a guest may come either way', async () => {
   const event = await anEvent({ ...startingIn(0.9 * hour), mode: 'hybrid', place: 'Back room' })
   const ana = await aSeat('Ana', event)

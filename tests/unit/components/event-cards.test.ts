@@ -173,3 +173,10 @@ it('adds the reader’s time only if it differs', () => {
   expect(shownIn('UTC')).toMatch(/7:00\sPM UTC$/)
   expect(shownIn('Europe/Berlin')).toMatch(/Your time: .* \(Berlin\)$/)
 })
+
+it('offers no map of a place that is yet to be announced', () => {
+  const shown = (place: string) => html(createElement(LocationRow, { event: { mode: 'in-person', place }, map: true }))
+
+  expect(shown('Hall, 1 Pine St')).toContain('Open the map')
+  expect(shown('TBA')).not.toContain('Open the map')
+})

@@ -57,6 +57,10 @@ it.each([
   expect(dataOf({ place }).location).toEqual([{ '@type': 'Place', ...parts }])
 })
 
+it('names no place while it is yet to be announced', () => {
+  expect(dataOf({ place: 'TBA, Oakland' }).location).toEqual([])
+})
+
 it('says nothing on a site for members only', () => {
   const site = { name: 'Coffee', access: 'members' } as const
 
