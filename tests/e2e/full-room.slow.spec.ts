@@ -268,6 +268,12 @@ test('the topic field grows with its text, and still takes one line', async ({ p
   await expect(edited).toBeFocused()
   await expect(edited).toHaveValue(title)
   expect(await edited.evaluate(hiddenPixels)).toBe(0)
+
+  // A click beside the dialog doesn't drop the edit.
+  await edited.fill('Split brain')
+  await page.mouse.click(2, 2)
+  await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
+  await expect(page.locator('.topic').getByText('Split brain', { exact: true })).toBeVisible()
 })
 
 test.describe('a participant on a phone', () => {

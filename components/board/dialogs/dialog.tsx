@@ -24,6 +24,9 @@ const dialogsWithField: readonly DialogRequest['kind'][] = [
   'settings',
 ]
 
+/** Dialogs that store no draft, so closing them drops what was typed. */
+const editDialogs: readonly DialogRequest['kind'][] = ['edit', 'edit-note', 'edit-takeaway']
+
 type Props = { dialog: DialogRequest; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }
 
 /** The board's modal dialog. It makes the page inert, so screen reader announcements go into `liveRegionRef`. */
@@ -32,6 +35,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
   const titleId = useId()
   const heading = useRef<HTMLHeadingElement>(null)
   const pressed = useRef<EventTarget | null>(null)
+  const hasUnsavedEdit = useRef(false)
   const title = useBoard((state) => dialogTitleOf(dialog, state))
   const hasField = dialogsWithField.includes(dialog.kind)
 
@@ -46,6 +50,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
   const close = (): void => element.current?.close()
   // A text selection may end on the backdrop. Close only if the press also started on the backdrop.
   const closeOnBackdropClick = (event: MouseEvent): void => {
+    if (hasUnsavedEdit.current) return
     if (event.target === element.current && pressed.current === element.current && !isSecondClick(event)) close()
   }
   return (
@@ -57,6 +62,9 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
       onClose={onClose}
       onPointerDown={({ target }) => {
         pressed.current = target
+      }}
+      onInput={() => {
+        hasUnsavedEdit.current = editDialogs.includes(dialog.kind)
       }}
       onClick={closeOnBackdropClick}
     >
