@@ -153,6 +153,7 @@ export const paths = {
   organizeHandover: (id: string) => `/organize/people/${encodePart(id)}?then=delete#role`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
+  organizeAutomaticMails: () => '/organize/mail#automatic',
   organizeMailStatus: (id: string) => `/organize/mail/${encodePart(id)}`,
   organizeReports: (params: { page?: number } = {}) => `/organize/reports${queryString(params)}`,
   organizeOffers: ({ kind, stepFree, ...params }: OffersQuery = {}) =>

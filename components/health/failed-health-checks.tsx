@@ -11,7 +11,7 @@ export function FailedHealthChecks({ problems }: { problems: readonly Problem[] 
       <p className="wrap-anywhere">{advice}</p>
       {check === 'mail' ? (
         <p>
-          <TextLink href={paths.organizeMail()}>{t('Open Email delivery to try again')}</TextLink>
+          <TextLink href={paths.organizeMail()}>{t('Open Email to try again')}</TextLink>
         </p>
       ) : null}
     </Notice>

@@ -4,7 +4,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
 
 /** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
 const sections = perLanguage(
@@ -23,7 +23,7 @@ const sections = perLanguage(
           { key: 'people', label: t('All people'), href: paths.organizePeople() },
           { key: 'subscribers', label: t('Messages'), href: paths.organizeMessages(null) },
           { key: 'offers', label: t('Offers'), href: paths.organizeOffers() },
-          { key: 'reports', label: t('Reports'), href: paths.organizeReports() },
+          { key: 'reports', label: t('Conduct reports'), href: paths.organizeReports() },
         ],
       },
       {
@@ -41,9 +41,9 @@ const sections = perLanguage(
         icon: Settings,
         pages: [
           { key: 'settings', label: t('Site'), href: paths.organizeSettings() },
-          { key: 'mail', label: t('Email delivery'), href: paths.organizeMail() },
+          { key: 'mail', label: t('Email'), href: paths.organizeMail() },
           { key: 'integrations', label: t('Integrations'), href: paths.organizeIntegrations() },
-          { key: 'import', label: tIn('noun', 'Import'), href: paths.organizeImport() },
+          { key: 'import', label: t('Import and export'), href: paths.organizeImport() },
           { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
         ],
       },

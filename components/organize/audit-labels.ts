@@ -137,7 +137,7 @@ export const auditSubjectLabels = perLanguage(
     person: t('People'),
     mail: t('Email'),
     offer: t('Offers'),
-    report: t('Reports'),
+    report: t('Conduct reports'),
     library: t('Library'),
     site: t('Site'),
   }),

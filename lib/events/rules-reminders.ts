@@ -9,8 +9,8 @@ export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
 export type OptionalMail = (typeof optionalMails)[number]
 
 /**
- * The switches in Site settings. With `all-without-seat-limit` off, an event without a limit on seats has no reminder a week before,
- * and doesn't ask “Still coming?”.
+ * What a site can turn off. Without `all-without-seat-limit`, an event without a limit on seats has no reminder a week
+ * before, and doesn't ask “Still coming?”.
  */
 export const siteReminderSettings = [...optionalMails, 'all-without-seat-limit'] as const
 export type SiteReminderSetting = (typeof siteReminderSettings)[number]

@@ -5,7 +5,7 @@ import { mailKindsWith } from '#lib/mail/rules-kind-traits'
 
 /**
  * For the start of a public site whose data comes from local mode: counts the emails in the local mailbox as not sent, and
- * empties it. Events can be announced again. Other emails wait under Email delivery until an organizer sends them.
+ * empties it. Events can be announced again. Other emails wait under Settings → Email until an organizer sends them.
  * @returns how many emails the mailbox had
  */
 export function markLocalMailUnsent(): Promise<number> {

@@ -1,6 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 import { signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 1440, height: 900 } })
@@ -32,6 +35,71 @@ test('a new event repeats and asks questions, from one screen', async ({ page })
   await expect(page.getByText('Series created.')).toBeVisible()
   const series = await page.request.get(new URL(page.url()).pathname.replace('organize', 'api'))
   expect(await series.json()).toMatchObject({ questions: 'T-shirt size :: S | M [required]', inviteDays: 14 })
+})
+
+test('End moves with Start, and keeps the length', async ({ page }) => {
+  const [start, end] = [page.getByLabel('Start', { exact: true }), page.getByLabel('End', { exact: true })]
+  const typeStart = async (keys: string) => {
+    await page.getByLabel('Title').focus()
+    await start.pressSequentially(keys)
+  }
+  const first = { start: await start.inputValue(), end: await end.inputValue() }
+  await start.fill('09:00')
+  await end.fill('10:30')
+  await typeStart('1145A')
+  await expect(end).toHaveValue('13:15')
+
+  await start.clear()
+  await typeStart('1115A')
+  await expect(end).toHaveValue('12:45')
+  await start.fill('23:30')
+  await expect(end).toHaveValue('01:00')
+  await expect(page.getByText(/^The next day/)).toBeVisible()
+
+  // A restored draft has the End that was typed, and its length is kept from then on.
+  await end.fill('23:50')
+  await page.reload()
+  await expect(page.getByText('We kept your unsaved changes.')).toBeVisible()
+  await expect(end).toHaveValue('23:50')
+  await start.fill('08:00')
+  await expect(end).toHaveValue('08:20')
+
+  // Discarding it brings back the first length.
+  await page.getByRole('button', { name: 'Discard changes' }).click()
+  await start.fill('03:00')
+  await start.fill(first.start)
+  await expect(end).toHaveValue(first.end)
+
+  await end.clear()
+  await start.fill('07:00')
+  await expect(end).toHaveValue('')
+
+  // Without a Start there is no length yet, so an End that is typed first stays.
+  await start.clear()
+  await end.fill('11:00')
+  await typeStart('1030A')
+  await expect(start).toHaveValue('10:30')
+  await expect(end).toHaveValue('11:00')
+  await typeStart('0900A')
+  await expect(end).toHaveValue('09:30')
+})
+
+test('a series keeps the privacy of the event that it repeats, without asking', async ({ page }) => {
+  const { id } = await aMeeting(`Private ${newId().slice(0, 6)}`, { chathamHouse: true, notesHidden: true })
+  await page.goto(paths.organizeEventCopy(id))
+  await page.getByLabel('Date').fill('2095-01-13')
+  await unfold(page, 'Repeat')
+  await page.getByLabel('Repeats').selectOption('monthly')
+  await page.getByLabel('New events').selectOption('false')
+  await expect(page.getByLabel('Chatham House Rule')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Preview dates' }).click()
+
+  // Even if that event is gone by the time the series is saved.
+  await rowsOf(await siteDatabase(), 'DELETE FROM "Event" WHERE "id" = $1', [id])
+  await page.getByRole('button', { name: 'Create series' }).click()
+  await expect(page.getByText('Series created.')).toBeVisible()
+  const series = await page.request.get(new URL(page.url()).pathname.replace('organize', 'api'))
+  expect(await series.json()).toMatchObject({ chathamHouse: true, notesHidden: true })
 })
 
 test('the time zone can be read at every width', async ({ page }) => {

@@ -15,7 +15,7 @@ test('an organizer downloads the export, and reads it without the site', async (
     endsAt: new Date('2199-07-10T02:00:00Z'),
   })
   await signInAs(page, 'organizer')
-  await page.goto(paths.organizeSettings())
+  await page.goto(paths.organizeImport())
   await page.getByText('Take everything with you').click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -74,9 +74,9 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await contact.clear()
   await save.click()
   await expect(page.locator('html')).toHaveCSS('--accent-dark-rim', '#ffee00')
-  await page.getByText('Automatic emails').click()
-  await page.getByRole('button', { name: /Turn on.*no seat limit/ }).click()
-  await expect(page.getByRole('button', { name: /Turn off.*no seat limit/ })).toBeVisible()
+  await page.getByRole('link', { name: 'Email', exact: true }).click()
+  await page.getByRole('button', { name: 'Include events with no seat limit' }).click()
+  await expect(page.getByRole('button', { name: 'Leave out events with no seat limit' })).toBeVisible()
 
   await page.goto(site.url)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Tea first, then questions.')

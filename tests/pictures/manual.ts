@@ -68,7 +68,7 @@ export async function takeManualPictures(browser: Browser, { site, next }: Pictu
   await visit(page, topics[0]?.url ?? '')
   taken.push(await shoot(page, 'topic', 700))
 
-  await visit(page, paths.organizeSettings())
+  await visit(page, paths.organizeImport())
   const exportFold = page.locator('details', { hasText: 'Download export' }).last()
   await exportFold.locator('summary').click()
   taken.push(await saveManualPicture('export', await exportFold.screenshot()))

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { ExportSection } from '#components/export/export-section.tsx'
 import { ImportForm } from '#components/import/import-form.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -11,9 +12,10 @@ import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
 import { currentSite } from '#lib/site/cached-settings'
-import { t, tIn } from '#lib/translation/t'
+import { isMembersOnly } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ title: t('Organize: import'), robots: { index: false } })
+export const generateMetadata = (): Metadata => ({ title: t('Organize: import and export'), robots: { index: false } })
 
 export default async function ImportPage({ searchParams }: PageProps<'/organize/import'>): Promise<ReactNode> {
   const eventId = (await searchParams).event?.toString()
@@ -22,12 +24,13 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const found = allowed.ok && eventId ? await getEventWithGuestCounts(actor, eventId) : allowed
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
-  const { timeZone } = await currentSite()
+  const site = await currentSite()
+  const { timeZone } = site
   return (
     <Page className="group/organize">
       <OrganizeNav active={event ? 'events' : 'import'} />
       <PageHeader
-        title={event ? t('Import guests') : tIn('noun', 'Import')}
+        title={event ? t('Import guests') : t('Import and export')}
         lead={
           event
             ? t('Add people to “{title}”.', { title: event.title })
@@ -44,6 +47,11 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
         timeZone={timeZone}
         zones={[...new Set([timeZone, ...zoneOptions().map(({ value }) => value)])]}
       />
+      {event ? null : (
+        <div className="mt-12 max-w-[46rem] border-line border-b">
+          <ExportSection membersOnly={isMembersOnly(site)} />
+        </div>
+      )}
     </Page>
   )
 }

@@ -3,6 +3,8 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { setReminderEnabled } from '#lib/events/reminders/commands'
+import { siteReminderSwitch } from '#lib/events/reminders/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-server-action'
 import {
@@ -49,5 +51,13 @@ export async function allow(_before: FormState, form: FormData): Promise<FormSta
   return runForm(form, addressChoice, {
     command: (actor, { email }) => unblockEmailAddress(actor, email),
     done: () => redirectWithConfirmation(paths.organizeMail(), 'address-allowed'),
+  })
+}
+
+/** Switches a reminder on or off for all events. */
+export async function switchReminder(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, siteReminderSwitch, {
+    command: setReminderEnabled,
+    done: () => redirectWithConfirmation(paths.organizeMail(), 'reminder-switched', '#automatic'),
   })
 }

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
@@ -13,13 +14,14 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { getReminders, getRemindersNeedSeatLimit } from '#lib/events/reminders/queries'
 import { getInboundStatus } from '#lib/mail/bounces-and-inbound-webhook'
 import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
-import { again, allAgain, allow, tryNow, tryOut } from './actions.ts'
+import { again, allAgain, allow, switchReminder, tryNow, tryOut } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: email'), robots: { index: false } })
 
@@ -35,6 +37,10 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   if (!mails.ok) return refusedPage(mails.failure)
   if (!counts.ok) return refusedPage(counts.failure)
   const [suppressed, inbound] = await Promise.all([getSuppressedAddresses(actor), getInboundStatus(actor)])
+  const [{ reminders }, needsSeatLimit] = await Promise.all([
+    getReminders(actor, null),
+    getRemindersNeedSeatLimit(actor),
+  ])
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page>
@@ -67,6 +73,9 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
           <InboundMailStatus status={inbound} zone={zone} />
         </Section>
       ) : null}
+      <Section id="automatic" title={t('Automatic emails')}>
+        <ReminderSwitches reminders={reminders} needsSeatLimit={needsSeatLimit} action={switchReminder} />
+      </Section>
       {counts.value.length > 0 ? (
         <Section title={t('Last 30 days')}>
           <MailCountsTable counts={counts.value} />

@@ -14,7 +14,7 @@ import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { saveReport } from './actions.ts'
 
-export const generateMetadata = (): Metadata => ({ title: t('Organize: reports'), robots: { index: false } })
+export const generateMetadata = (): Metadata => ({ title: t('Organize: conduct reports'), robots: { index: false } })
 
 export default async function ReportsPage({ searchParams }: PageProps<'/organize/reports'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeReports())
@@ -27,7 +27,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
       <OrganizeNav active="reports" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        title={t('Reports')}
+        title={t('Conduct reports')}
         lead={t('What people reported under the code of conduct. Only organizers can read this.')}
       />
       {reports.value.reports.length === 0 ? (

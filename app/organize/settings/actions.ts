@@ -7,6 +7,7 @@ import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { mergeSettingsEdit, settingsFormValuesOf } from '#components/site/settings-form-values.ts'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { siteReminderSwitch } from '#lib/events/reminders/schema'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { ok, type Result } from '#lib/result'
@@ -73,10 +74,10 @@ export async function takeLogoAway(_before: FormState, form: FormData): Promise<
   return removed.ok ? redirectAfterSettingsChange('no-logo') : { failure: removed.failure, values: {} }
 }
 
-/** Switches a reminder on or off for all events. */
+/** Serves forms that were opened before an upgrade, when the reminders were on this page. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, siteReminderSwitch, {
     command: setReminderEnabled,
-    done: () => redirectAfterSettingsChange('reminder'),
+    done: () => redirectWithConfirmation(paths.organizeMail(), 'reminder-switched', '#automatic'),
   })
 }

@@ -2,18 +2,14 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { EmbedSnippetsSection } from '#components/events/embed-snippets-section.tsx'
-import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
-import { ExportSection } from '#components/export/export-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsFormValuesOf } from '#components/site/settings-form-values.ts'
-import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
-import { getReminders } from '#lib/events/reminders/queries'
 import { getBackupStatus } from '#lib/health/queries'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
@@ -23,14 +19,13 @@ import { mayEditSite } from '#lib/site/policy'
 import { getMemberDomains, getSiteTexts } from '#lib/site/queries'
 import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { remind, saveSettings } from './actions.ts'
+import { saveSettings } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: site settings'), robots: { index: false } })
 
 const confirmations = perLanguage(
   (): Record<string, string> => ({
     saved: t('Saved. It’s live on every page.'),
-    reminder: t('Saved. It applies to all events from now on.'),
     logo: t('Your new logo is in place.'),
     'no-logo': t('The logo is removed.'),
   }),
@@ -59,23 +54,10 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         access={site.access}
         memberCount={memberCount}
       />
-      <Section
-        title={isMembersOnly(site) ? t('Emails and backups') : t('Emails, embeds, and backups')}
-        className="max-w-[46rem] pt-6"
-      >
-        <div className="border-line border-b">
-          <CollapsibleFields
-            title={t('Automatic emails')}
-            summary={t('Reminders and the thank-you')}
-            open={done === 'reminder'}
-          >
-            <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
-          </CollapsibleFields>
-          {isMembersOnly(site) ? null : <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />}
-          <BackupSection {...backups} zone={site.timeZone} />
-          <ExportSection membersOnly={isMembersOnly(site)} />
-        </div>
-      </Section>
+      <div className="mt-12 max-w-[46rem] border-line border-b">
+        {isMembersOnly(site) ? null : <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />}
+        <BackupSection {...backups} zone={site.timeZone} />
+      </div>
     </Page>
   )
 }

@@ -5,7 +5,7 @@ import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/ev
 import type { SeriesAction } from '#components/events/series/series-form-values.ts'
 import { SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
-import { SeriesPrivacyFields } from '#components/events/series/series-privacy.tsx'
+import { InheritedSeriesPrivacy } from '#components/events/series/series-privacy.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import type { Suggestion } from '#components/ui/autocomplete-input.tsx'
@@ -15,7 +15,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/changes/cover-venue'
 import { describePattern } from '#lib/events/recurrence/rules'
-import { privacyNames } from '#lib/events/series/rules-privacy'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-event-change.tsx'
@@ -60,7 +59,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
           <CollapsibleFields
             title={t('Repeat')}
             summary={seriesId ? t('In a series') : describeRecurrence(live)}
-            open={hasError('repeat', ...seriesOptionNames, ...privacyNames)}
+            open={hasError('repeat', ...seriesOptionNames)}
           >
             {id ? (
               <p>
@@ -84,7 +83,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
                 />
                 <div className="grid gap-5 group-has-[option[value=never]:checked]/repeat:hidden">
                   <SeriesOptions fields={fields} />
-                  <SeriesPrivacyFields fields={fields} />
+                  <InheritedSeriesPrivacy values={values} />
                 </div>
               </div>
             )}

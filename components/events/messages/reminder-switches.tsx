@@ -7,65 +7,105 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import type { ReminderView } from '#lib/events/reminders/queries'
-import { perLanguage } from '#lib/language'
+import type { OptionalMail } from '#lib/events/rules-reminders'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-const reminderTexts = perLanguage(() => ({
-  week: { title: t('A week before'), text: t('Reminds guests of the event and its topics.') },
-  day: {
-    title: t('A day before'),
-    text: t('Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.'),
-  },
-  hour: { title: t('An hour before'), text: t('Has the button to join online, or the ticket for the door.') },
-  'all-without-seat-limit': {
-    title: t('All reminders for events with no seat limit'),
-    text: t('Such events remind a week before too, and ask “Still coming?”.'),
-  },
-  thanks: {
-    title: t('After the event'),
-    text: t('Thanks guests when you publish the notes, and asks for a rating.'),
-  },
-}))
+/** The emails in the order in which guests get them. */
+function reminderTextsOf(needsSeatLimit: boolean): Record<OptionalMail, { title: string; text: string }> {
+  return {
+    week: {
+      title: t('A week before'),
+      text: needsSeatLimit
+        ? t('If seats are limited, it reminds guests of the event and its topics.')
+        : t('Reminds guests of the event and its topics.'),
+    },
+    day: {
+      title: t('A day before'),
+      text: needsSeatLimit
+        ? t('Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.')
+        : t('Reminds guests and the organizer, and asks guests “Still coming?”.'),
+    },
+    hour: { title: t('An hour before'), text: t('Has the button to join online, or the ticket for the door.') },
+    thanks: {
+      title: t('After the event'),
+      text: t('Thanks guests when you publish the notes, and asks for a rating.'),
+    },
+  }
+}
 
-type Props = { reminders: readonly ReminderView[]; event?: { id: string; timeZone: string }; action: FormAction }
+type Props = {
+  reminders: readonly ReminderView[]
+  /** Whether only events with a limit on seats remind a week before and ask “Still coming?”. */
+  needsSeatLimit: boolean
+  event?: { id: string; timeZone: string }
+  action: FormAction
+}
 
 /** Lists the reminder emails, each with an on/off button that applies to `event`, or to all events if it is omitted. */
-export function ReminderSwitches({ reminders, event, action }: Props): ReactNode {
-  const order = Object.keys(reminderTexts())
+export function ReminderSwitches({ reminders, needsSeatLimit, event, action }: Props): ReactNode {
+  const texts = reminderTextsOf(needsSeatLimit)
+  const order = Object.keys(texts)
+  const sorted = reminders.toSorted((one, other) => order.indexOf(one.reminder) - order.indexOf(other.reminder))
+  const affectedBySeatLimit = sorted.filter(({ reminder, on }) => on && ['week', 'day'].includes(reminder))
+
   return (
     <ul className="grid max-w-[46rem] gap-6">
-      {reminders
-        .toSorted((one, other) => order.indexOf(one.reminder) - order.indexOf(other.reminder))
-        .map((view) => {
-          const { reminder, on, offForSite } = view
-          const { title, text } = reminderTexts()[reminder]
-          return (
-            <li key={reminder}>
-              <SingleButtonForm
-                key={String(on)}
+      {sorted.map((view) => {
+        const { reminder, on, offForSite } = view
+        const { title, text } = texts[reminder]
+        return (
+          <li key={reminder}>
+            <SingleButtonForm
+              key={String(on)}
+              action={action}
+              fields={{ ...(event && { id: event.id }), reminder, to: on ? 'off' : 'on' }}
+              className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3"
+            >
+              <div className="max-w-[30rem]">
+                <h3 className="font-semibold">{title}</h3>
+                <p className="text-muted">{text}</p>
+                {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
+              </div>
+              {event && offForSite ? (
+                <TextLink href={paths.organizeAutomaticMails()}>{t('Off for events like this')}</TextLink>
+              ) : (
+                <SubmitButton variant="secondary" size="small">
+                  {on ? t('Turn off') : t('Turn on')}
+                  <span className="sr-only">: {title}</span>
+                </SubmitButton>
+              )}
+            </SingleButtonForm>
+            {!event && view === affectedBySeatLimit[0] ? (
+              <SeatLimitChoice
+                needsSeatLimit={needsSeatLimit}
+                affectsBoth={affectedBySeatLimit.length > 1}
                 action={action}
-                fields={{ ...(event && { id: event.id }), reminder, to: on ? 'off' : 'on' }}
-                className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3"
-              >
-                <div className="max-w-[30rem]">
-                  <h3 className="font-semibold">{title}</h3>
-                  <p className="text-muted">{text}</p>
-                  {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
-                </div>
-                {event && offForSite ? (
-                  <TextLink href={paths.organizeSettings()}>{t('Off for events like this')}</TextLink>
-                ) : (
-                  <SubmitButton variant="secondary" size="small">
-                    {on ? t('Turn off') : t('Turn on')}
-                    <span className="sr-only">: {title}</span>
-                  </SubmitButton>
-                )}
-              </SingleButtonForm>
-            </li>
-          )
-        })}
+              />
+            ) : null}
+          </li>
+        )
+      })}
     </ul>
+  )
+}
+
+type SeatLimitChoiceProps = Pick<Props, 'needsSeatLimit' | 'action'> & { affectsBoth: boolean }
+
+/** Changes the condition “If seats are limited”, which the reminders a week and a day before share. */
+function SeatLimitChoice({ needsSeatLimit, affectsBoth, action }: SeatLimitChoiceProps): ReactNode {
+  return (
+    <SingleButtonForm
+      key={String(needsSeatLimit)}
+      action={action}
+      fields={{ reminder: 'all-without-seat-limit', to: needsSeatLimit ? 'on' : 'off' }}
+      className="flex flex-wrap items-baseline gap-x-3"
+    >
+      <SubmitButton variant="quiet" size="small" className="-ms-3.5">
+        {needsSeatLimit ? t('Include events with no seat limit') : t('Leave out events with no seat limit')}
+      </SubmitButton>
+      {affectsBoth ? <p className="text-fine text-muted">{t('The same goes for “Still coming?”.')}</p> : null}
+    </SingleButtonForm>
   )
 }
 

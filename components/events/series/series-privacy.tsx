@@ -5,6 +5,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { chathamHouseCheckbox } from '#components/site/board-settings-checkboxes.ts'
 import { admissionLabels, useAdmissionOptions } from '#components/site/board-settings-fields.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
+import { privacyNames } from '#lib/events/series/rules-privacy'
 import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
@@ -39,6 +40,23 @@ export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFi
         )}
       </p>
     </>
+  )
+}
+
+/**
+ * Sends the private settings that a new series starts with, so that it keeps them even if the copied event is deleted
+ * before saving. The others are left out, so that they follow that event and the site as they are by then.
+ */
+export function InheritedSeriesPrivacy({ values }: { values: FormValues }): ReactNode {
+  const privateNames = privacyNames.filter((name) => !['off', 'guests', undefined].includes(values[name]))
+
+  return (
+    <p className="field-hint">
+      {t('You can change the boards’ privacy afterward, on the series’ page.')}
+      {privateNames.map((name) => (
+        <input key={name} type="hidden" name={name} value={values[name]} readOnly />
+      ))}
+    </p>
   )
 }
 

@@ -4,6 +4,7 @@ import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
+import { hasPrivilegedRole } from '#lib/events/rsvp/store'
 import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#lib/events/rules'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from '#lib/events/rules-guest-state'
 import { approveRsvps, fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats-and-waitlist/commands'
@@ -13,7 +14,7 @@ import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { personBlockedError } from '#lib/people/person/rules'
-import { lockOrCreatePersonByEmail, lockPerson } from '#lib/people/person/store'
+import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#lib/people/person/store'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -47,10 +48,29 @@ async function withLockedGuest(
   })
 }
 
+/** Corrects a mistyped name when a removed guest is added again. People who have signed in or hold a role keep theirs. */
+async function correctNameOfRemovedGuest(tx: Tx, eventId: string, person: Person, name: string): Promise<Result<null>> {
+  const rsvp = await store.findRsvp(tx, eventId, person.id)
+  if (rsvp?.status !== 'cancelled' || name === person.name) return ok(null)
+
+  const keepsName = person.hasSignedIn || (await hasPrivilegedRole(tx, person))
+  if (keepsName && differsFromAccountName(person, name))
+    return wrongField(
+      'name',
+      t('This email address belongs to {name}. Enter that name, which only they can change.', {
+        name: isolateBidi(person.name),
+      }),
+    )
+
+  if (!keepsName) await savePersonNameAndTimeZone(tx, person.id, { name })
+  return ok(null)
+}
+
 /**
  * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent. An
  * existing person keeps their name.
- * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP
+ * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP.
+ *   If that RSVP is canceled, correct the name instead.
  */
 export async function addGuest(
   actor: Actor,
@@ -73,6 +93,8 @@ export async function addGuest(
           name: isolateBidi(person.name),
         }),
       )
+    const named = checksName ? await correctNameOfRemovedGuest(tx, eventId, person, guest.name) : ok(null)
+    if (!named.ok) return named
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }

@@ -6,11 +6,10 @@ import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import {
   isTooLateForReminder,
+  type OptionalMail,
   optionalMails,
   reminders,
   reminderTime,
-  type SiteReminderSetting,
-  siteReminderSettings,
 } from '#lib/events/rules-reminders'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
@@ -18,7 +17,7 @@ import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
 
 export type ReminderView = {
-  reminder: SiteReminderSetting
+  reminder: OptionalMail
   /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
   offForSite: boolean
@@ -38,7 +37,7 @@ export async function getReminders(
   const muted = await store.readMutedReminders()
   const counts = event && (await store.countReminders(event.id))
   const hasFewer = event !== null && (await store.hasFewerReminders(event.id))
-  const view = (reminder: SiteReminderSetting): ReminderView => {
+  const view = (reminder: OptionalMail): ReminderView => {
     const timed = reminders.find((one) => one === reminder)
     return {
       reminder,
@@ -46,10 +45,15 @@ export async function getReminders(
       offForSite: muted.includes(reminder) || (hasFewer && reminder === 'week'),
       at: event && timed ? reminderTime(timed, event.startsAt) : null,
       over: event && timed ? isTooLateForReminder(timed, event.startsAt, new Date()) : false,
-      sent: counts && reminder !== 'all-without-seat-limit' ? counts[reminder] : 0,
+      sent: counts?.[reminder] ?? 0,
     }
   }
-  return { reminders: (event ? optionalMails : siteReminderSettings).map(view), kept: counts?.kept ?? 0 }
+  return { reminders: optionalMails.map(view), kept: counts?.kept ?? 0 }
+}
+
+/** Whether only events with a limit on seats remind a week before and ask “Still coming?”. False for all but organizers. */
+export async function getRemindersNeedSeatLimit(actor: Actor): Promise<boolean> {
+  return mayEditEvents(actor) && (await store.readMutedReminders()).includes('all-without-seat-limit')
 }
 
 export async function getRemindersByEventId(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { addGuest } from '#lib/events/guests/commands'
+import { addGuest, removeGuest } from '#lib/events/guests/commands'
 import { getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
@@ -83,4 +83,32 @@ it('tells an organizer who adds the second person in the form', async () => {
   valued(await addGuest(olga, event.id, { name: 'Ana Lima', email }, { checksName: true }))
   valued(await addGuest(olga, event.id, { name: 'Bruno Lima', email }))
   expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana Lima' } }])
+})
+
+async function addAgainAs(name: string, { hasSignedIn = false, checksName = true } = {}) {
+  const [event, olga] = [await anEvent(), await aMember('Olga', 'organizer')]
+  const { personId } = valued(await addGuest(olga, event.id, { name: 'Jose Lmia', email }, { checksName }))
+  await db().person.update({ where: { id: personId }, data: { hasSignedIn } })
+  valued(await removeGuest(olga, event.id, personId))
+
+  const added = await addGuest(olga, event.id, { name, email }, { checksName })
+  return { added, name: (await db().person.findUniqueOrThrow({ where: { id: personId } })).name }
+}
+
+it.each(['Jose Lima', 'José Lmia'])(
+  'corrects a name to %s when an organizer adds a removed guest again',
+  async (name) => {
+    expect(await addAgainAs(name)).toMatchObject({ added: { ok: true }, name })
+  },
+)
+
+it('says so if the removed guest has an account, whose name only they can change', async () => {
+  expect(await addAgainAs('Jose Lima', { hasSignedIn: true })).toMatchObject({
+    added: { failure: { fields: { name: [expect.stringContaining('Jose Lmia')] } } },
+    name: 'Jose Lmia',
+  })
+})
+
+it('renames no one whom a program adds again', async () => {
+  expect(await addAgainAs('Jose Lima', { checksName: false })).toMatchObject({ added: { ok: true }, name: 'Jose Lmia' })
 })

@@ -378,6 +378,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
+  'organize/mail/actions.ts switchReminder': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/mail/actions.ts tryNow': { cells: organizersOnly },
   'organize/mail/actions.ts tryOut': { cells: organizersOnly },
   // A valid form would replace the shared site. tests/integration/sample/community-setup.slow.test.ts checks who may send one.

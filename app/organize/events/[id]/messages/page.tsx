@@ -16,7 +16,7 @@ import { getSocialMediaPost } from '#lib/events/invitations/queries-social-post'
 import { getMessages } from '#lib/events/messages/queries'
 import { getEventWithGuestCounts } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getReminders } from '#lib/events/reminders/queries'
+import { getReminders, getRemindersNeedSeatLimit } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback/feedback'
 import { paths } from '#lib/paths'
@@ -40,6 +40,7 @@ export default async function MessagesPage({
   if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can email guests.'))
   const event = found.value
   const { reminders, kept } = await getReminders(actor, event)
+  const needsSeatLimit = await getRemindersNeedSeatLimit(actor)
   const outdated = await getOutdatedMails(actor, id)
   const post = await getSocialMediaPost(actor, id)
   const announcement = await getAnnouncementState(actor, event)
@@ -64,7 +65,7 @@ export default async function MessagesPage({
         <MessageList eventId={id} timeZone={event.timeZone} messages={await getMessages(actor, id)} nextId={newId()} />
       </Section>
       <Section title={t('Automatic emails')}>
-        <ReminderSwitches reminders={reminders} event={event} action={remind} />
+        <ReminderSwitches reminders={reminders} needsSeatLimit={needsSeatLimit} event={event} action={remind} />
         {kept > 0 ? (
           <p className="mt-6">
             {t('{count, plural, one {# guest has} other {# guests have}} said they’re still coming.', { count: kept })}{' '}
