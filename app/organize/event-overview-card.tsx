@@ -7,6 +7,7 @@ import { EventStatusLine } from '#components/events/overview/event-status-line.t
 import { OrganizerNextStep } from '#components/events/overview/organizer-next-step.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getAnnouncementState, getInviteeCounts } from '#lib/events/invitations/queries'
@@ -43,6 +44,10 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   if (!view) return children
   const join = event.boardIsClosed ? null : await getJoinOption(actor, view)
   const next = <OrganizerNextStep event={event} edits={mayEditEvents(actor)} now={now} />
+  // One row beside the cover holds five numbers, or four with the longer labels of separate seats.
+  const fullWidthIfCrowded = view.pools
+    ? 'lg:has-[dl>:nth-child(5)]:col-span-full'
+    : 'lg:has-[dl>:nth-child(6)]:col-span-full'
   return (
     <Card
       as="section"
@@ -55,7 +60,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
           <EventStatusLine event={event} now={now} seats={false} />
         </p>
       </div>
-      <div className="self-start max-sm:col-span-full">
+      <div className={cx('self-start max-sm:col-span-full', fullWidthIfCrowded)}>
         <EventStatistics
           event={view}
           past={past}

@@ -11,8 +11,13 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto('/organize')
   const lead = page.locator('section', { hasText: 'Next event' })
-  // Only an event with a limit on seats also has “waitlist”, and other tests decide which event is next.
-  await expect(lead.getByRole('term')).toContainText(['invited', 'going', 'topic'])
+  // Other tests decide which event is next, and only “going” shows even at zero.
+  await expect(lead.getByRole('term')).toContainText(['going'])
+  await expect(lead.locator('dl > div').filter({ hasNotText: 'going' }).getByText('0', { exact: true })).toHaveCount(0)
+  const tops = await lead
+    .getByRole('term')
+    .evaluateAll((terms) => terms.map((term) => term.getBoundingClientRect().top))
+  expect(new Set(tops).size).toBe(1)
   await expect(lead.locator('.event-cover')).toBeInViewport()
   const turnout = page.getByRole('table', { name: 'Past events in numbers' })
   await expect(turnout.getByRole('link').first()).toHaveCSS('text-decoration-line', 'none')

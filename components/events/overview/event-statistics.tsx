@@ -39,21 +39,26 @@ export function EventStatistics({ event, past, invitees, topics, leftOver = 0, r
   // Each kind of seat also counts those who wait for it with a seat of the other kind.
   const kinds = pools ? Object.values(pools) : [event]
   const waiting = kinds.reduce((sum, kind) => sum + kind.waiting, 0)
-  const hasLimit = kinds.some(({ capacity }) => capacity !== null)
-  const waitlist: Figure[] = hasLimit || waiting > 0 ? [[t('waitlist'), waiting]] : []
 
-  const figures: Figure[] = past
-    ? [[t('had a seat'), going], [t('came'), came ?? mutedText(t('not counted'))], ratingStatisticOf(ratings)]
-    : [
-        ...seats,
-        ...answerStatisticsOf(invitees),
-        ...waitlist,
-        [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
-      ]
-  if (leftOver > 0) figures.push([t('left over'), leftOver])
-  if (invitees) figures.unshift([t('invited'), invitees.invited])
+  const ofPast: Figure[] = [
+    [t('had a seat'), going],
+    [t('came'), came ?? mutedText(t('not counted'))],
+    ratingStatisticOf(ratings),
+  ]
+  const ofUpcoming: Figure[] = [
+    ...seats,
+    ...unlessZero(t('can’t make it'), invitees?.declined),
+    ...unlessZero(t('no answer'), invitees?.unanswered),
+    ...unlessZero(t('waitlist'), waiting),
+    ...unlessZero(t('{count, plural, one {topic} other {topics}}', { count: topics }), topics),
+  ]
+  const figures = [
+    ...unlessZero(t('invited'), invitees?.invited),
+    ...(past ? ofPast : ofUpcoming),
+    ...unlessZero(t('left over'), leftOver),
+  ]
   return (
-    <dl className="flex flex-wrap gap-x-6 gap-y-3 sm:gap-x-8">
+    <dl className="flex flex-wrap gap-x-6 gap-y-3">
       {figures.map(([label, value]) => (
         <div key={label} className="flex flex-col-reverse">
           <dt className="fact text-muted">{label}</dt>
@@ -64,13 +69,8 @@ export function EventStatistics({ event, past, invitees, topics, leftOver = 0, r
   )
 }
 
-function answerStatisticsOf(invitees: Props['invitees']): Figure[] {
-  if (!invitees || invitees.invited + invitees.declined === 0) return []
-
-  return [
-    [t('can’t make it'), invitees.declined],
-    [t('no answer'), invitees.unanswered],
-  ]
+function unlessZero(label: string, count = 0): Figure[] {
+  return count > 0 ? [[label, count]] : []
 }
 
 function ratingStatisticOf(ratings: Ratings | null): Figure {

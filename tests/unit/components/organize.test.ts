@@ -33,9 +33,11 @@ it('shows an event’s numbers before and after it', () => {
   const shown = (change: Partial<ComponentProps<typeof EventStatistics>>) =>
     words(createElement(EventStatistics, { event, past: true, invitees: null, topics: 6, ratings: null, ...change }))
   expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
-    'invited 300 going 12 of 20 can’t make it 8 no answer 280 waitlist 0 topics 6',
+    'invited 300 going 12 of 20 can’t make it 8 no answer 280 topics 6',
   )
-  expect(shown({ past: false, topics: 0, leftOver: 2 })).toMatch(/topics 0 left over 2$/)
+  expect(shown({ past: false, topics: 0, leftOver: 2 })).toBe('going 12 of 20 left over 2')
+  const invitees = { invited: 0, declined: 0, unanswered: 0 }
+  expect(shown({ past: false, topics: 0, invitees, event: { ...event, going: 0 } })).toBe('going 0 of 20')
   const pool = { going: 6, capacity: 6, waiting: 0, offered: 0 }
   const pools = { 'in-person': { ...pool, waiting: 3 }, online: pool }
   expect(shown({ past: false, event: { ...event, pools } })).toContain('waitlist 3')
@@ -99,7 +101,10 @@ it('says of a draft that its date has passed, and then promises no RSVPs', () =>
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
   expect(words(createElement(OrganizeNav, { active: 'offers' }))).toBe(
-    'Home Events People All people Messages Offers Reports Library Settings',
+    'Home Events People All people Messages Offers Conduct reports Library Settings',
+  )
+  expect(words(createElement(OrganizeNav, { active: 'mail' }))).toContain(
+    'Settings Site Email Integrations Import and export Audit log',
   )
   const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))
   expect(ofEvent(true)).toBe('Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings')
@@ -116,7 +121,7 @@ it('names the lists of dead and broken links only while they are open or not emp
   expect(notice(0, 1, [])).toBe('Review 1 link that we couldn’t check')
 })
 
-it('counts the waitlist only if seats are limited, or someone waits', () => {
+it('counts the waitlist only if someone waits', () => {
   function hasWaitlist(change: object): boolean {
     const event = { going: 3, capacity: null, waiting: 0, pools: null, came: null, ...change }
     return words(
@@ -128,7 +133,7 @@ it('counts the waitlist only if seats are limited, or someone waits', () => {
     online: { going: 3, capacity: 5, waiting: 0 },
   }
 
-  expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, true, true, true])
+  expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, false, true, false])
 })
 
 it('folds the attendance table while nothing was counted', () => {
