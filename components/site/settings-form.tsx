@@ -115,7 +115,7 @@ export function SettingsForm({ who, action, values, zones, logoVersion, access, 
         label={t('Hosted by')}
         optional
         placeholder={values.name}
-        hint={t('Shown on every event.')}
+        hint={t('Shown on upcoming events.')}
       />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <LogoField scope={scope} version={logoVersion} failure={failure} isRemoved={typed.logoRemoved === 'on'} />
