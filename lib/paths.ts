@@ -150,7 +150,7 @@ export const paths = {
   organizeAddPerson: () => '/organize/people/new',
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
   /** An organizer's page with its handover form open. The form leads on to deleting the account. */
-  organizeHandover: (id: string) => `/organize/people/${encodePart(id)}?then=delete#role`,
+  organizeHandoverBeforeDeletion: (id: string) => `/organize/people/${encodePart(id)}?then=delete#role`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
   organizeAutomaticMails: () => '/organize/mail#automatic',

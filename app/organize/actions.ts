@@ -6,8 +6,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { stillMeetingAnswer } from '#lib/events/breaks/api'
-import { takeSeriesBreak } from '#lib/events/breaks/commands'
-import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
+import { answerStillMeeting } from '#lib/events/breaks/commands-quiet'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
@@ -22,14 +21,10 @@ export async function hideChecklist(): Promise<FormState> {
 }
 
 /** Answers “Are you still meeting?” about a series. */
-export async function answerStillMeeting(_before: FormState, form: FormData): Promise<FormState> {
+export async function answerQuestion(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ id, answer: stillMeetingAnswer }), {
-    command: (actor, { id, answer }) =>
-      answer === 'carry-on' ? carryOnSeries(actor, id) : takeSeriesBreak(actor, id, { emailInvited: true }),
-    done: ({ id, answer }) =>
-      redirectWithConfirmation(
-        paths.organizeSeries(id),
-        answer === 'carry-on' ? 'series-goes-on' : 'series-break-taken',
-      ),
+    command: (actor, { id, answer }) => answerStillMeeting(actor, id, answer),
+    done: ({ id }, { isOnBreak }) =>
+      redirectWithConfirmation(paths.organizeSeries(id), isOnBreak ? 'series-break-taken' : 'series-goes-on'),
   })
 }

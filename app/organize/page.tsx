@@ -26,7 +26,7 @@ import { countLinksToReview } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
-import { answerStillMeeting } from './actions.ts'
+import { answerQuestion } from './actions.ts'
 import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
@@ -87,7 +87,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
           <ToDoList
             problems={problems}
             quietSeries={quietSeries}
-            answerStillMeeting={answerStillMeeting}
+            answerStillMeeting={answerQuestion}
             toDos={[...toDos, ...topicToDos]}
             suggestions={suggestions}
           >

@@ -96,7 +96,7 @@ export function CommunitySetupForm(props: Props): ReactNode {
       <TextInput
         {...field('ownName')}
         label={t('Your name')}
-        hint={t('Events say “Hosted by” with this name.')}
+        hint={t('Upcoming events say “Hosted by” with this name.')}
         autoComplete="name"
         required
       />

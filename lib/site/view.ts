@@ -20,7 +20,7 @@ export type SiteView = {
   name: string
   stage: SiteStage
   headline: string
-  /** The text that is shown after “Hosted by” on events. */
+  /** The text that is shown after “Hosted by” on upcoming events. */
   hosts: string
   /** The accent color as #rrggbb, or null for the default color. */
   accent: string | null

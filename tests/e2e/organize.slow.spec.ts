@@ -14,6 +14,10 @@ test('Organize leads with the next event, and its navigation works without JavaS
   // Other tests decide which event is next, and only “going” shows even at zero.
   await expect(lead.getByRole('term')).toContainText(['going'])
   await expect(lead.locator('dl > div').filter({ hasNotText: 'going' }).getByText('0', { exact: true })).toHaveCount(0)
+  // Seven is the most that an event without separate seats has.
+  await lead.locator('dl').evaluate((list) => {
+    while (list.firstChild && list.children.length < 7) list.append(list.firstChild.cloneNode(true))
+  })
   const tops = await lead
     .getByRole('term')
     .evaluateAll((terms) => terms.map((term) => term.getBoundingClientRect().top))

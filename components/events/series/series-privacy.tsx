@@ -43,12 +43,14 @@ export function SeriesPrivacyFields({ fields: { field } }: { fields: EventFormFi
   )
 }
 
+const openValueOf = (name: string) => (name === 'admission' ? 'guests' : 'off')
+
 /**
- * Sends the private settings that a new series starts with, so that it keeps them even if the copied event is deleted
- * before saving. The others are left out, so that they follow that event and the site as they are by then.
+ * Sends those of a new series' settings that restrict something, so that it stays private even if the copied event is
+ * deleted before saving. Open settings aren't sent: the copied event or the site may be stricter by then.
  */
 export function InheritedSeriesPrivacy({ values }: { values: FormValues }): ReactNode {
-  const privateNames = privacyNames.filter((name) => !['off', 'guests', undefined].includes(values[name]))
+  const privateNames = privacyNames.filter((name) => values[name] && values[name] !== openValueOf(name))
 
   return (
     <p className="field-hint">

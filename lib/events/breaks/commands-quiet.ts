@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { db, runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { db, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { longTransaction } from '#lib/events/changes/commands'
 import { startDueAnnouncements } from '#lib/events/invitations/commands'
 import { eventEditRefusal, mayEditEvents } from '#lib/events/policy'
@@ -11,6 +11,8 @@ import { createMissingSeriesEvents } from '#lib/events/series/commands-create-ev
 import { enqueueMails } from '#lib/mail/outbox'
 import { listOrganizerEmails } from '#lib/people/manage/store'
 import { ok, type Result } from '#lib/result'
+import type { StillMeetingAnswer } from './api.ts'
+import { startBreak } from './commands.ts'
 import * as store from './store.ts'
 
 /**
@@ -20,14 +22,14 @@ import * as store from './store.ts'
 export async function updateQuietSeries(): Promise<void> {
   for (const { id } of await store.listQuietSeriesThatMet()) await store.saveActivity(db(), id, { quietSince: null })
 
-  for (const series of await store.listSeriesWithoutMeetings(db()))
+  for (const series of await store.listSeriesFallingQuiet(db()))
     if (activityOf(series, new Date()) === 'running') await markQuietAndAsk(series.id)
 }
 
 async function markQuietAndAsk(seriesId: string): Promise<void> {
   await transaction(async (tx) => {
     const locked = await lockSeries(tx, seriesId)
-    if (!locked || (await store.listSeriesWithoutMeetings(tx, seriesId)).length === 0) return
+    if (!locked || (await store.listSeriesFallingQuiet(tx, seriesId)).length === 0) return
 
     await store.saveActivity(tx, seriesId, { quietSince: locked.now })
     const organizers = await listOrganizerEmails(tx)
@@ -38,18 +40,28 @@ async function markQuietAndAsk(seriesId: string): Promise<void> {
   })
 }
 
-/** Lets a quiet series add dates and invite again. Its audit entry keeps the question away for 90 days. Idempotent. */
-export async function carryOnSeries(actor: Actor, id: string): Promise<Result<null>> {
+/** Answers “Are you still meeting?”. The first answer counts, and a later one changes nothing. Returns how the series stands. */
+export async function answerStillMeeting(
+  actor: Actor,
+  id: string,
+  answer: StillMeetingAnswer,
+): Promise<Result<{ isOnBreak: boolean }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
 
   return runTransactionOrRollBack(async (tx) => {
     const locked = await lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
-    if (!locked.series.quietSince) return ok(null)
+    if (!locked.series.quietSince) return ok({ isOnBreak: locked.series.breakSince !== null })
 
-    await createMissingSeriesEvents(tx, await store.saveActivity(tx, id, { quietSince: null }), locked.now)
-    await startDueAnnouncements(tx, { seriesId: id })
-    await recordAuditEntry(tx, actor, { act: 'series-carried-on', subject: 'series', subjectId: id })
-    return ok(null)
+    if (answer === 'carry-on') await carryOn(tx, actor, id, locked.now)
+    else await startBreak(tx, actor, locked, { emailInvited: true })
+    return ok({ isOnBreak: answer === 'take-break' })
   }, longTransaction)
+}
+
+/** The audit entry also keeps the question away for 90 days. */
+async function carryOn(tx: Tx, actor: Actor, id: string, now: Date): Promise<void> {
+  await createMissingSeriesEvents(tx, await store.saveActivity(tx, id, { quietSince: null }), now)
+  await startDueAnnouncements(tx, { seriesId: id })
+  await recordAuditEntry(tx, actor, { act: 'series-carried-on', subject: 'series', subjectId: id })
 }

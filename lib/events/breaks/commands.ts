@@ -44,11 +44,7 @@ export async function planBreak(tx: Tx, id: string, cancelReason: string, now: D
 }
 
 /** Starts a break, in which the series adds no dates. Each guest of a canceled event gets one email. Idempotent. */
-export async function takeSeriesBreak(
-  actor: Actor,
-  id: string,
-  { reason, emailGuests, emailInvited }: SeriesBreak,
-): Promise<Result<null>> {
+export async function takeSeriesBreak(actor: Actor, id: string, input: SeriesBreak): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
 
   return runTransactionOrRollBack(async (tx) => {
@@ -56,12 +52,22 @@ export async function takeSeriesBreak(
     if (!locked) return noSuchSeries()
     if (locked.series.breakSince) return ok(null)
 
-    const changes = await planBreak(tx, id, reason ?? defaultBreakReason(), locked.now)
-    await applyChanges(tx, actor, changes, { emailGuests, emailInvited })
-    await saveActivity(tx, id, { breakSince: locked.now, quietSince: null })
-    await recordAuditEntry(tx, actor, { act: 'series-break-taken', subject: 'series', subjectId: id })
+    await startBreak(tx, actor, locked, input)
     return ok(null)
   }, longTransaction)
+}
+
+/** The caller must lock the series and its events. */
+export async function startBreak(
+  tx: Tx,
+  actor: Actor,
+  { series: { id }, now }: { series: Series; now: Date },
+  { reason, emailGuests, emailInvited }: SeriesBreak,
+): Promise<void> {
+  const changes = await planBreak(tx, id, reason ?? defaultBreakReason(), now)
+  await applyChanges(tx, actor, changes, { emailGuests, emailInvited })
+  await saveActivity(tx, id, { breakSince: now, quietSince: null })
+  await recordAuditEntry(tx, actor, { act: 'series-break-taken', subject: 'series', subjectId: id })
 }
 
 /**

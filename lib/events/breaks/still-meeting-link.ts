@@ -11,8 +11,7 @@ import { isId } from '#lib/ids'
 import { findPerson } from '#lib/people/person/store'
 import { ok, type Result } from '#lib/result'
 import type { StillMeetingAnswer } from './api.ts'
-import { takeSeriesBreak } from './commands.ts'
-import { carryOnSeries } from './commands-quiet.ts'
+import { answerStillMeeting } from './commands-quiet.ts'
 import { type BreakPreview, previewBreak } from './queries.ts'
 
 // The link in the email “Are you still meeting?”. It lets an organizer answer that one question without signing in.
@@ -80,15 +79,11 @@ export async function getStillMeetingPage(text: string): Promise<StillMeetingPag
   return { seriesId: series.id, name: seriesName(series.title), activity, ifBreak }
 }
 
-/** Carries on or takes a break. The first answer counts: a later one changes nothing, and the page then says how things stand. */
-export async function answerStillMeeting(text: string, answer: StillMeetingAnswer): Promise<Result<null>> {
+/** A link from an earlier question changes nothing. */
+export async function answerStillMeetingByLink(text: string, answer: StillMeetingAnswer): Promise<Result<unknown>> {
   const link = await readLink(text)
   if (!link) return invalidLinkError()
 
   const { series, organizer, isUnanswered } = link
-  if (!isUnanswered) return ok(null)
-
-  return answer === 'carry-on'
-    ? carryOnSeries(organizer, series.id)
-    : takeSeriesBreak(organizer, series.id, { emailInvited: true })
+  return isUnanswered ? answerStillMeeting(organizer, series.id, answer) : ok(null)
 }

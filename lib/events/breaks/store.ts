@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma, type Series } from '#lib/db/generated/client'
 import { peopleMet } from '#lib/events/attendance/store'
 
-/** SQL: whether anything shows that event `e` took place. A draft of notes counts. */
+/** SQL: whether anything shows that event `e` took place. A draft of notes counts, so that in doubt no one is asked. */
 const tookPlace = Prisma.sql`(${peopleMet} OR EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id"))`
 
 /** SQL: the published events `e` of series `s` that are over. */
@@ -20,8 +20,8 @@ const organizerWasActive = Prisma.sql`EXISTS (SELECT FROM "AuditEntry" a LEFT JO
 
 const onlySeries = (id?: string) => (id ? Prisma.sql`AND s."id" = ${id}::uuid` : Prisma.empty)
 
-/** The series that show no sign of meeting, and aren't yet marked as quiet or on a break. `id` limits the list to one. */
-export function listSeriesWithoutMeetings(tx: Tx, id?: string): Promise<Series[]> {
+/** The series that show no sign of a meeting or an organizer, and aren't yet quiet or on a break. `id` limits the list to one. */
+export function listSeriesFallingQuiet(tx: Tx, id?: string): Promise<Series[]> {
   return tx.$queryRaw`
     SELECT s.* FROM "Series" s
      WHERE s."quietSince" IS NULL AND s."breakSince" IS NULL ${onlySeries(id)}

@@ -62,7 +62,10 @@ export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   ]
 }
 
-/** Whether an organizer can say “It didn’t happen”, which unpublishes the event despite its RSVPs. */
+/**
+ * Whether an organizer can say “It didn’t happen”, which unpublishes the event despite its RSVPs. A draft of notes is no
+ * obstacle: the organizer knows better than a draft that someone may only have opened.
+ */
 export function mayNotHaveHappened(event: EventVersion, { now, peopleMet, hasNotes }: ChangeContext): boolean {
   return event.overAt <= now && !peopleMet && !hasNotes
 }

@@ -16,15 +16,15 @@ export function checkReschedule(
   hasAudience: boolean,
   now: Date,
 ): Result<null> {
-  // A draft has an audience only if it didn't happen.
   if (before.status === 'cancelled' || !hasAudience) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
-  if (!wasOver && isOver)
+  if (!wasOver && isOver && before.status === 'published')
     return invalidDate(
       t(
         'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
       ),
     )
+  // This includes a draft, since “It didn’t happen” keeps its RSVPs.
   if (wasOver && !isOver)
     return invalidDate(
       t('This event is over. Copy it for another day, so that people who had a seat aren’t invited again.'),

@@ -221,7 +221,8 @@ function changeMailsAndInviteesOf(
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
 function changeMailsPerPerson(input: NoticeInput, { now, guests, roleHolders }: ChangeContext): Notice[] {
   const { headline, after } = input
-  if (now >= after.overAt) return []
+  // No one needs to hear of their role at a past event, as when “It didn’t happen” is undone.
+  if (headline === 'published' && now >= after.overAt) return []
   if (headline === 'published')
     return roleHolders.map((holder) => ({ group: 'role', mail: roleMailOnPublish(after.id, holder) }))
   const toGuests = guests.flatMap((guest) => changeMailForGuest(input, guest) ?? [])

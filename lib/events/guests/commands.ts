@@ -48,8 +48,8 @@ async function withLockedGuest(
   })
 }
 
-/** Corrects a mistyped name when a removed guest is added again. People who have signed in or hold a role keep theirs. */
-async function correctNameOfRemovedGuest(tx: Tx, eventId: string, person: Person, name: string): Promise<Result<null>> {
+/** Corrects a mistyped name when a guest whose RSVP is canceled is added again. People who have signed in or hold a role keep theirs. */
+async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person, name: string): Promise<Result<null>> {
   const rsvp = await store.findRsvp(tx, eventId, person.id)
   if (rsvp?.status !== 'cancelled' || name === person.name) return ok(null)
 
@@ -67,10 +67,9 @@ async function correctNameOfRemovedGuest(tx: Tx, eventId: string, person: Person
 }
 
 /**
- * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent. An
- * existing person keeps their name.
+ * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent.
  * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP.
- *   If that RSVP is canceled, correct the name instead.
+ *   If that RSVP is canceled, correct the name instead. Without this option, an existing person keeps their name.
  */
 export async function addGuest(
   actor: Actor,
@@ -93,7 +92,7 @@ export async function addGuest(
           name: isolateBidi(person.name),
         }),
       )
-    const named = checksName ? await correctNameOfRemovedGuest(tx, eventId, person, guest.name) : ok(null)
+    const named = checksName ? await correctNameOfCanceledRsvp(tx, eventId, person, guest.name) : ok(null)
     if (!named.ok) return named
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.

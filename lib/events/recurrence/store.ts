@@ -13,6 +13,8 @@ export type SeriesRow = SeriesFields & {
   ahead: number
   publishes: boolean
   inviteDays: number | null
+  /** Saving a series says that it goes on, so it is no longer quiet. */
+  quietSince?: null
 } & Partial<SeriesPrivacy>
 
 export async function createSeries(
@@ -29,10 +31,7 @@ export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; 
   return series && { series, now: await readDatabaseTime(tx) }
 }
 
-/**
- * Saves an edit of a series, and increments its revision. An edit also says that a quiet series goes on. The caller must
- * hold the lock on the Series row.
- */
+/** Saves an edit of a series, and increments its revision. The caller must hold the lock on the Series row. */
 export async function updateSeries(
   tx: Tx,
   id: string,
@@ -41,7 +40,7 @@ export async function updateSeries(
 ): Promise<Series> {
   return tx.series.update({
     where: { id },
-    data: { ...series, quietSince: null, revision: { increment: 1 }, updatedAt: now },
+    data: { ...series, revision: { increment: 1 }, updatedAt: now },
   })
 }
 

@@ -58,7 +58,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   const event = eventRowFromInput({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
   const { inviteDays = saved?.inviteDays ?? null } = input
-  return ok({ ...fields, inviteDays, summary: event.value.summary, ...schedule })
+  return ok({ ...fields, inviteDays, quietSince: null, summary: event.value.summary, ...schedule })
 }
 
 export type SeriesChanges = {
@@ -142,7 +142,7 @@ export async function computeSeriesEventChanges(
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
-  const edited = { ...series, ...next, quietSince: null, skipped: plan.skipped }
+  const edited = { ...series, ...next, skipped: plan.skipped }
   const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),

@@ -112,7 +112,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
 
 /**
  * Restores a skipped date of a series. Its hidden event gets back its old status, plus any edits made to the series
- * meanwhile. If the date has no event, one is created. Idempotent.
+ * meanwhile. If the date has no event, it gets one like any other date. Idempotent.
  */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()

@@ -2,8 +2,9 @@ import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { resumeSeries } from '#lib/events/breaks/commands'
+import { answerStillMeeting } from '#lib/events/breaks/commands-quiet'
 import { getIsOnBreak, getQuietSeries } from '#lib/events/breaks/queries'
-import { answerStillMeeting, getStillMeetingPage } from '#lib/events/breaks/still-meeting-link'
+import { answerStillMeetingByLink, getStillMeetingPage } from '#lib/events/breaks/still-meeting-link'
 import { unpublishEvent } from '#lib/events/edit/commands'
 import { inviteNewSubscriber } from '#lib/events/invitations/new-subscribers'
 import { setOwnRegularStatus } from '#lib/events/regulars/commands'
@@ -126,7 +127,7 @@ it('holds three meetings, is silent for a year, is handed over and starts again'
 
   // Olga answers her old email, and hands over.
   const token = tokenIn((await questionsTo(olga))[0], 'still-meeting')
-  valued(await answerStillMeeting(token, 'take-break'))
+  valued(await answerStillMeetingByLink(token, 'take-break'))
   expect(await getIsOnBreak(visitor)).toBe(true)
   valued(await setRole(olga, { personId: nia.id, role: 'organizer' }))
   const handover = {
@@ -238,14 +239,15 @@ it('doesn’t send a new subscriber the invitation that went out before', async 
 })
 
 it('stays quiet while an organizer only tidies up, and goes on after Carry on', async () => {
-  const { olga, subscriber, token } = await aQuietGroup()
+  const { olga, id, subscriber, token } = await aQuietGroup()
   const invitations = await countInvitations(subscriber)
   valued(await unpublishEvent(olga, (await eventOn('2031-03-13')).id))
   await waitUntil('2031-04-03')
   expect(await countInvitations(subscriber)).toBe(invitations)
 
-  valued(await answerStillMeeting(token, 'carry-on'))
-  valued(await answerStillMeeting(token, 'take-break'))
+  valued(await answerStillMeetingByLink(token, 'carry-on'))
+  valued(await answerStillMeetingByLink(token, 'take-break'))
+  expect(valued(await answerStillMeeting(olga, id, 'take-break'))).toEqual({ isOnBreak: false })
   expect(await getStillMeetingPage(token)).toMatchObject({ activity: 'running', ifBreak: null })
   expect(await getQuietSeries(olga)).toEqual([])
   await waitUntil('2031-04-12')
@@ -270,10 +272,12 @@ it('goes on by itself once the group meets', async () => {
   expect((await dates()).at(-1)).toBe('#07 2031-07-10 published')
 })
 
-it('goes on when an organizer saves the series', async () => {
+it('goes on when an organizer saves the series, but not when they end it later in the year', async () => {
   const { olga, id } = await aQuietGroup()
+  valued(await endSeries(olga, id, { after: '2031-12-31', reason: 'One year.' }))
+  expect(await getQuietSeries(olga)).toHaveLength(1)
 
-  valued(await editSeries(olga, id, 0, seriesInput({ ...typed, ahead: '4' })))
+  valued(await editSeries(olga, id, 1, seriesInput({ ...typed, ahead: '4' })))
 
   expect(await getQuietSeries(olga)).toEqual([])
   expect(await dates()).toHaveLength(7)
@@ -283,6 +287,6 @@ it('refuses the link of another series, and shows the question only to organizer
   const { olga, regular, id, token } = await aQuietGroup()
   const other = valued(await createSeries(olga, seriesInput()))
 
-  expect(codeOf(await answerStillMeeting(token.replace(id, other.id), 'take-break'))).toBe('bad-link')
+  expect(codeOf(await answerStillMeetingByLink(token.replace(id, other.id), 'take-break'))).toBe('bad-link')
   expect(await getQuietSeries(regular)).toEqual([])
 })

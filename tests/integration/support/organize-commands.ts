@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
-import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
+import { answerStillMeeting } from '#lib/events/breaks/commands-quiet'
 import {
   cancelEvent,
   createEvent,
@@ -241,10 +241,15 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().series.update({ where: { id }, data: { breakSince: new Date() } })
     return { run: (actor) => resumeSeries(actor, id), act: 'series-resumed', subjectId: id, again: 'ok' }
   },
-  carryOnSeries: async () => {
+  answerStillMeeting: async () => {
     const { id } = await aSeries()
     await db().series.update({ where: { id }, data: { quietSince: new Date() } })
-    return { run: (actor) => carryOnSeries(actor, id), act: 'series-carried-on', subjectId: id, again: 'ok' }
+    return {
+      run: (actor) => answerStillMeeting(actor, id, 'carry-on'),
+      act: 'series-carried-on',
+      subjectId: id,
+      again: 'ok',
+    }
   },
   deleteSeries: async () => {
     const { id } = await aSeries()

@@ -116,7 +116,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   'organize/series/[id]/actions.ts publish': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
   'organize/series/[id]/actions.ts takeBreak': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
   'organize/series/[id]/actions.ts resume': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
-  'organize/actions.ts answerStillMeeting': {
+  'organize/actions.ts answerQuestion': {
     cells: organizersOnly,
     send: ({ series }) => ({ id: series, answer: 'carry-on' }),
   },

@@ -77,7 +77,7 @@ function StepDownFirstPage({ personId }: { personId: string }): ReactNode {
         title={t('Delete my account')}
         lead={t('You’re an organizer. Step down and choose who takes over, then you can delete your account.')}
       />
-      <ButtonLink href={paths.organizeHandover(personId)}>{t('Step down')}</ButtonLink>
+      <ButtonLink href={paths.organizeHandoverBeforeDeletion(personId)}>{t('Step down')}</ButtonLink>
     </Page>
   )
 }

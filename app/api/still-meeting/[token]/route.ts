@@ -1,5 +1,5 @@
 import { answerQuietSeries } from '#lib/events/breaks/api'
-import { answerStillMeeting } from '#lib/events/breaks/still-meeting-link'
+import { answerStillMeetingByLink } from '#lib/events/breaks/still-meeting-link'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
@@ -8,7 +8,7 @@ export const POST = handleForm(
   answerQuietSeries,
   { name: 'still-meeting', back: ({ token }) => paths.stillMeeting(token) },
   async ({ params: { token }, body: { answer } }) => {
-    const done = await answerStillMeeting(token, answer)
+    const done = await answerStillMeetingByLink(token, answer)
     return done.ok ? ok({ to: paths.stillMeeting(token), json: {} }) : done
   },
 )

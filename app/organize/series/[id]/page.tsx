@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { answerStillMeeting } from '#app/organize/actions'
+import { answerQuestion } from '#app/organize/actions'
 import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
 import { ResumeNotice } from '#components/events/series/resume-notice.tsx'
@@ -71,7 +71,7 @@ export default async function SeriesPage({
         }
       />
       {activity === 'quiet' && ifBreak ? (
-        <StillMeetingNotice series={{ id, name: seriesName(series.title), ifBreak }} answer={answerStillMeeting} />
+        <StillMeetingNotice series={{ id, name: seriesName(series.title), ifBreak }} answer={answerQuestion} />
       ) : null}
       {activity === 'on-break' ? (
         <ResumeNotice seriesId={id} nextDates={await previewResume(actor, series)} resume={resume} />

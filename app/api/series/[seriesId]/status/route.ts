@@ -1,9 +1,10 @@
 import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
-import { carryOnSeries } from '#lib/events/breaks/commands-quiet'
+import { answerStillMeeting } from '#lib/events/breaks/commands-quiet'
 import { changeSeriesStatus } from '#lib/events/pages/api'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
+import { ok } from '#lib/result'
 
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>
   runActionAs(actor, (organizer) => {
@@ -17,7 +18,7 @@ export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, b
       case 'resume':
         return resumeSeries(organizer, seriesId)
       case 'carry-on':
-        return carryOnSeries(organizer, seriesId)
+        return answerStillMeeting(organizer, seriesId, 'carry-on').then((done) => (done.ok ? ok(null) : done))
     }
   }),
 )

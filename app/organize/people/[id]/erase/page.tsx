@@ -47,7 +47,7 @@ function EraseFormOrFirstStep({ person, isSelf }: { person: ManagedPerson; isSel
   if (person.role === 'organizer')
     return (
       <Notice tone="warning" title={t('They’re an organizer. Make them a member first.')}>
-        <TextLink href={paths.organizeHandover(person.id)}>{t('Make member')}</TextLink>
+        <TextLink href={paths.organizeHandoverBeforeDeletion(person.id)}>{t('Make member')}</TextLink>
       </Notice>
     )
 
