@@ -13,7 +13,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getQuietSeries } from '#lib/events/breaks/queries'
+import { getIsOnBreak, getQuietSeries } from '#lib/events/breaks/queries'
 import { getToDos, getTopicToDos } from '#lib/events/organize/organizer-to-dos'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/pages/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -81,7 +81,15 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
             </EventOverviewCard>
           ) : (
             <Card className="mb-5">
-              <p className="text-muted">{t('No event is coming up. Once you publish one, its numbers show here.')}</p>
+              <p className="text-muted">
+                {(await getIsOnBreak(actor)) ? (
+                  <TextLink href={paths.organizeEvents()}>
+                    {t('You’re taking a break. Open the series to resume it.')}
+                  </TextLink>
+                ) : (
+                  t('No event is coming up. Once you publish one, its numbers show here.')
+                )}
+              </p>
             </Card>
           )}
           <ToDoList

@@ -49,7 +49,7 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
     return (
       <>
         {linkless ? <MissingJoinLinkNotice event={event} /> : null}
-        <Notice tone={past ? 'warning' : 'info'} title={t('This is a draft. Only organizers see it.')} className="mb-5">
+        <Notice tone={past ? 'warning' : 'info'} title={draftTitleOf(event, past)} className="mb-5">
           <SingleButtonForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
             <p>{past ? pastDraftText() : t('Once it’s published, it shows on the site and people can RSVP.')}</p>
             <div className="flex flex-wrap gap-3">
@@ -74,6 +74,15 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
       {restoring ? <RestoreEventForm action={acts.restore} eventId={event.id} confirmation={restoring} /> : null}
     </Notice>
   )
+}
+
+/** Only “It didn’t happen” leaves a past draft with guests. */
+function draftTitleOf({ parties }: ManagedEvent, past: boolean): string {
+  const hadGuests = expectedGuestsText(countExpectedGuests(parties))
+
+  return past && hadGuests
+    ? t('This event didn’t happen. Only organizers see it.')
+    : t('This is a draft. Only organizers see it.')
 }
 
 function MissingJoinLinkNotice({ event }: { event: ManagedEvent }): ReactNode {

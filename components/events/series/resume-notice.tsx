@@ -5,10 +5,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { t, tIn } from '#lib/translation/t'
 
-type Props = { seriesId: string; nextDates: readonly string[]; resume: FormAction }
+type Props = { seriesId: string; nextDates: readonly string[]; hasCanceledDates: boolean; resume: FormAction }
 
 /** Says that a series takes a break, and shows the dates that Resume brings. */
-export function ResumeNotice({ seriesId, nextDates, resume }: Props): ReactNode {
+export function ResumeNotice({ seriesId, nextDates, hasCanceledDates, resume }: Props): ReactNode {
   return (
     <Notice title={t('This series is taking a break.')} className="mb-8">
       <SingleButtonForm action={resume} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
@@ -18,6 +18,9 @@ export function ResumeNotice({ seriesId, nextDates, resume }: Props): ReactNode 
             <li key={date}>{date}</li>
           ))}
         </ul>
+        {hasCanceledDates ? (
+          <p>{t('To bring back a canceled date too, open it below and press Uncancel event.')}</p>
+        ) : null}
         <SubmitButton>{tIn('series', 'Resume')}</SubmitButton>
       </SingleButtonForm>
     </Notice>

@@ -53,11 +53,15 @@ const attendanceByCheckInOrLink = Prisma.sql`(${walkInsAndPlusOnes}
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."attendedEarly" OR a."rating" IS NOT NULL)))`
 
+const boardHasDiscussion = Prisma.sql`(EXISTS (SELECT FROM "Line" l WHERE l."boardId" = e."id")
+  OR EXISTS (SELECT FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" IN ('discussing', 'discussed')))`
+
 /**
- * SQL: whether people met at event `e`: someone was checked in or joined the call, or two took part on the board. One person
- * alone on the board may have been waiting for the others.
+ * SQL: whether people met at event `e`: someone was checked in, joined the call, or took part on the board. One person alone
+ * on the board may only have waited, unless they ran a discussion or wrote notes for the room.
  */
-export const peopleMet: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0 OR ${boardAttendance} > 1)`
+export const peopleMet: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
+  OR ${boardAttendance} > CASE WHEN ${boardHasDiscussion} THEN 0 ELSE 1 END)`
 
 const attendedAsGuest = Prisma.sql`a."attended" AND a."personId" IS NULL AND a."removedAt" IS NULL`
 

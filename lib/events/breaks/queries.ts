@@ -42,7 +42,7 @@ export async function previewResume(actor: Actor, series: Series): Promise<strin
   const kept = events.filter((event) => event.startsAt > now && !isSkippedOrCanceled(event))
   const added = missingSeriesDatesOf({ ...series, breakSince: null }, events, now)
     .flatMap((date) => upcomingStartAndEndOf(series, date, now) ?? [])
-    .map((day) => ({ ...day, timeZone: series.timeZone }))
+    .map((day) => ({ ...day, timeZone: series.timeZone, mode: series.mode }))
 
   const { hourCycle } = await getSite(actor)
   return [...kept, ...added]

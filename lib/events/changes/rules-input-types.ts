@@ -38,7 +38,7 @@ export type ChangeContext = {
   walkIns: number
   /** Whether anyone is recorded as having attended, or has rated the event on the board. */
   hasAttendance: boolean
-  /** Stricter than `hasAttendance`: one person alone on the board doesn't count. */
+  /** Stricter than `hasAttendance`: one person who only waited on the board doesn't count. */
   peopleMet: boolean
   /** People with a role, except the organizer who makes the change. */
   roleHolders: readonly RoleHolder[]

@@ -19,7 +19,7 @@ import { setRole } from '#lib/people/commands'
 import { getSite } from '#lib/site/queries'
 import { createSite } from '#lib/site/store'
 import { workers } from '#lib/wire'
-import { aGuest } from '#tests/integration/support/board'
+import { aGuest, aTopic } from '#tests/integration/support/board'
 import { mailbox, tokenIn } from '#tests/integration/support/mails'
 import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { aSubscriber } from '#tests/integration/support/three-events'
@@ -169,6 +169,13 @@ async function takePartOnBoard(eventId: string, ...names: string[]) {
   await db().participant.updateMany({ where: { boardId: eventId }, data: { attended: true } })
 }
 
+async function discussFromOneLaptop(eventId: string) {
+  await createBoardIfMissing(db(), eventId, true)
+  await aTopic(await aGuest(eventId), eventId)
+  await db().topic.updateMany({ data: { status: 'discussed' } })
+  await db().participant.updateMany({ data: { attended: true } })
+}
+
 const checkSomeoneIn = (eventId: string) =>
   db().walkIn.create({ data: { id: newId(), eventId, name: 'Di', cameAt: new Date() } })
 
@@ -185,6 +192,7 @@ it.each([
     (eventId: string) => db().notes.create({ data: { eventId, markdown: '', tree: {} } }),
     0,
   ],
+  ['one person ran the board for the room', discussFromOneLaptop, 0],
   ['one person waited on the board', (eventId: string) => takePartOnBoard(eventId, 'Cy'), 1],
 ])('asks only a group that doesn’t meet, if at one of its last two dates %s', async (_, meet, questions) => {
   const { olga } = await aGroup()

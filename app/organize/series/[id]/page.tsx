@@ -74,7 +74,12 @@ export default async function SeriesPage({
         <StillMeetingNotice series={{ id, name: seriesName(series.title), ifBreak }} answer={answerQuestion} />
       ) : null}
       {activity === 'on-break' ? (
-        <ResumeNotice seriesId={id} nextDates={await previewResume(actor, series)} resume={resume} />
+        <ResumeNotice
+          seriesId={id}
+          nextDates={await previewResume(actor, series)}
+          hasCanceledDates={series.dates.some(({ event }) => event?.status === 'cancelled')}
+          resume={resume}
+        />
       ) : null}
       <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
