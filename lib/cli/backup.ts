@@ -1,5 +1,4 @@
-import { resolve } from 'node:path'
-import { backupFolder, home } from '#lib/cli/command/data-folder'
+import { backupFolder, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import {
@@ -21,7 +20,7 @@ await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
   const env = await connectDatabase(lifecycle)
   await lifecycle.open(() => refuseDatabaseWithoutPeople(env))
-  const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
+  const folder = process.argv[2] ? typedPath(process.argv[2]) : backupFolder(env.mode)
   const { file, rows, bytes } = await lifecycle.open(() => saveBackup(folder, env.directUrl))
   printStep(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
   const isOwnFolder = folder === backupFolder(env.mode)

@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { exitWithError } from '../programs/output.mjs'
+import { callFor } from './bootstrap/command-line.mjs'
 import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
@@ -19,9 +20,10 @@ process.env.QUORUM_PROGRAMS ||= join(home, '.data', 'programs')
 try {
   const [command = 'help', ...given] = process.argv.slice(2)
   adviseWslOnFailure(command)
-  const help = helpFor(command, given, { call: 'npx quorum', commands: operatorCommands })
+  const call = callFor(home, 'npx quorum')
+  const help = helpFor(command, given, { call, commands: operatorCommands })
   if (help) console.log(help)
-  else await run(command, resolveSettings(command, given, process.env, { home, call: 'npx quorum' }))
+  else await run(command, resolveSettings(command, given, process.env, { home, call }))
 } catch (error) {
   if (!(error instanceof SettingsError)) throw error
   exitWithError(error.message)

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
 import { exitWithError, printProgress } from '../programs/output.mjs'
+import { callFor } from './bootstrap/command-line.mjs'
 import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { cloneCommands, helpFor, operandsOf } from './bootstrap/help.mjs'
 import { addMissingDependencies, ensureDependencies } from './bootstrap/install.mjs'
@@ -52,7 +53,7 @@ function resolveSettingsOrExit() {
       process.stdout.write(`${help}\n`)
       process.exit(0)
     }
-    return resolveSettings(command, given, process.env, { home: root })
+    return resolveSettings(command, given, process.env, { home: root, call: callFor(root, 'npm run') })
   } catch (error) {
     if (error instanceof SettingsError) return exitWithError(error.message)
     throw error

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { formatCliCommand, home, root } from '#lib/cli/command/data-folder'
+import { formatCliCommand, home, root, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
@@ -14,7 +14,7 @@ await runCommand(async (lifecycle) => {
   if (!name || more.length > 0)
     throw new Refusal(`Name one folder, new or empty: ${formatCliCommand('export', '../our-community')}`)
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
-  const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
+  const folder = resolve((home === root && process.env.INIT_CWD) || typedPath('.'), name)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle, { translates: true })

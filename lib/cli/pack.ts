@@ -5,6 +5,7 @@ import { root } from '#lib/cli/command/data-folder'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
 import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
+import { readSourceCommit } from '#lib/cli/package/source-commit'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
@@ -38,7 +39,7 @@ await runCommand(async (lifecycle) => {
   const manifest = { name: 'quorum-site', version, private: true, type: 'module', imports }
   files.set('package.json', Buffer.from(JSON.stringify(manifest)))
   const links = symlinksOf(build)
-  const note: PackageMetadata = { build, links }
+  const note: PackageMetadata = { build, links, ...readSourceCommit() }
   files.set(metadataFile, Buffer.from(JSON.stringify(note)))
   const outside = [
     'package.json',

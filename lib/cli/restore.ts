@@ -1,5 +1,4 @@
-import { resolve } from 'node:path'
-import { formatCliCommand, home } from '#lib/cli/command/data-folder'
+import { formatCliCommand, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { formatCount, printStep, runCommand } from '#lib/cli/command/steps'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
@@ -22,7 +21,7 @@ await runCommand(async (lifecycle) => {
   await checkEnvironment()
   const env = await connectDatabase(lifecycle)
   const { madeAt, rows, migrated, tokens, access } = await lifecycle.open(() =>
-    restoreBackup(env.directUrl, resolve(home, file)),
+    restoreBackup(env.directUrl, typedPath(file)),
   )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
   if (migrated.length > 0) printStep(`applied ${formatCount(migrated.length, 'migration')}`)

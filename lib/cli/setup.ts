@@ -1,16 +1,23 @@
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { existsSync, rmSync } from 'node:fs'
 import { checkMailServer } from '#lib/cli/checks/connections'
 import { checkDomainRecord, newResolver } from '#lib/cli/checks/dns'
 import { type Finding, fine, printFindings, problem } from '#lib/cli/checks/finding'
 import { checkFreeSpace, checkMemory, hasSystemd } from '#lib/cli/checks/machine'
-import { formatCliCommand, home } from '#lib/cli/command/data-folder'
+import { formatCliCommand, home, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { readEnvOrThrow } from '#lib/cli/serve/site'
 import { caddyStep, hasOtherProxy } from '#lib/cli/setup/caddy'
 import { proxyTextOf, readIfExists } from '#lib/cli/setup/files'
-import { type Ask, askForSettings, askInTerminal, type Flags, readFlags, type Settings } from '#lib/cli/setup/questions'
+import {
+  type Ask,
+  askForSettings,
+  askInTerminal,
+  type Flags,
+  isDeploy,
+  readFlags,
+  type Settings,
+} from '#lib/cli/setup/questions'
 import { usualCausesOfNoAnswer, waitUntilReachable } from '#lib/cli/setup/reach'
 import {
   aptSteps,
@@ -22,7 +29,14 @@ import {
   restartSite,
   restoreSteps,
 } from '#lib/cli/setup/service'
-import { isClone, runAsSite, type SetupStep, settingsFile, succeeds } from '#lib/cli/setup/system'
+import {
+  isClone,
+  runAsSite,
+  type SetupStep,
+  settingsFile,
+  succeeds,
+  unfinishedDeployFolder,
+} from '#lib/cli/setup/system'
 import { isPortFree } from '#lib/db/embedded/port'
 import type { Env } from '#lib/env'
 import { quoted } from './bootstrap/command-line.mjs'
@@ -56,6 +70,9 @@ await runCommand(async () => {
 
   printWhatIsLeft(answers)
   await reportWhetherReachable(answers)
+  if (isDeploy) await printAddressAndLink(answers)
+
+  rmSync(unfinishedDeployFolder, { recursive: true, force: true })
 })
 
 /** This command with its arguments. Without `--backup` or `--env-file`, a second run would start an empty site. */
@@ -64,6 +81,11 @@ function repeatCommand(settings = ''): string {
   const args = [...process.argv.slice(2), ...(file ? [`--env-file=${file}`] : [])]
 
   return formatCliCommand('setup', args.map(quoted).join(' '), { account: 'root', settings })
+}
+
+/** How to go on after a failure. */
+function runAgain(): string {
+  return isDeploy ? 'run the same command again.' : `run setup again: ${repeatCommand()}`
 }
 
 function requireRootOnDebian(): void {
@@ -77,7 +99,7 @@ function requireRootOnDebian(): void {
 
 async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Promise<Answers> {
   const saved = readEnvironmentText(readIfExists(settingsFile))
-  const isFirstRun = !(await succeeds('systemctl', 'is-enabled', 'quorum'))
+  const isFirstRun = isDeploy || !(await succeeds('systemctl', 'is-enabled', 'quorum'))
 
   const settings = await askForSettings(flags, withEnvironment(saved), ask, {
     isFirstRun,
@@ -85,7 +107,7 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
   })
   const env = readEnvOrThrow(null, settings)
 
-  const backup = flags.backup ?? (isFirstRun ? await ask('A backup to start from (optional)', '') : '')
+  const backup = flags.backup ?? (isFirstRun && !isDeploy ? await ask('A backup to start from (optional)', '') : '')
   if (!backup) refuseToLeaveDataBehind(settings)
 
   if (flags['own-proxy']) settings.SETUP_PROXY = 'own'
@@ -104,14 +126,14 @@ async function planSteps({ flags, settings, env, backup, ownProxy }: Answers): P
     { description: `Send a test email to ${env.organizerEmail}`, run: () => sendTestEmail(env) },
     ...(await aptSteps(!ownProxy)),
     ...installSteps(settings),
-    ...(backup ? await restoreSteps(settings, resolve(home, backup)) : []),
+    ...(backup ? await restoreSteps(settings, typedPath(backup)) : []),
     {
       description: `Start the site, now and at each boot${isClone ? '. Its first build takes minutes' : ''}`,
       run: () => restartSite(env),
     },
     ...(ownProxy ? [] : [caddyStep(domainOf(env), env.port)]),
     { description: `Make a backup${env.backupCopy ? ', and copy it' : ''}`, run: () => runAsSite(settings, 'backup') },
-    ...organizerSteps(settings, flags.organizer !== undefined),
+    ...(isDeploy ? [] : organizerSteps(settings, flags.organizer !== undefined)),
   ]
 }
 
@@ -130,8 +152,7 @@ async function checkServer({ env, savedPort, ownProxy }: Answers): Promise<void>
   // A missing record doesn't stop the setup: Caddy keeps asking for the certificate until the record is there.
   await printFindings({ Domain: checkDomainRecord(newResolver(), domainOf(env)) })
 
-  if (hasProblem)
-    throw new Refusal(`Nothing was changed. Fix the problem above, and run setup again: ${repeatCommand()}`)
+  if (hasProblem) throw new Refusal(`Nothing was changed. Fix the problem above, and ${runAgain()}`)
 }
 
 function printPlan({ siteUrl }: Env, steps: SetupStep[]): void {
@@ -146,7 +167,7 @@ async function runStep({ description, run }: SetupStep): Promise<void> {
   await run().catch((error: Error) => {
     throw new Refusal(
       `This step failed: ${description}.\n${error.message}\n\n` +
-        `The steps before it are kept. Fix that, and run setup again: ${repeatCommand()}`,
+        `The steps before it are kept. Fix that, and ${runAgain()}`,
     )
   })
 }
@@ -157,13 +178,14 @@ function printWhatIsLeft({ env, backup, ownProxy }: Answers): void {
     console.log(`First, let your proxy pass ${domainOf(env)} to 127.0.0.1:${env.port}. For nginx:\n${nginx}`)
   }
 
-  if (backup) console.log(`Delete ${resolve(home, backup)} now: it has people’s data, and the site has its own backup.`)
+  if (backup && !isDeploy)
+    console.log(`Delete ${typedPath(backup)} now: it has people’s data, and the site has its own backup.`)
 
   console.log(`Keep a copy of ${settingsFile} in a safe place.`)
   console.log(`To check the site: ${formatCliCommand('doctor', '', { account: 'quorum' })}\n`)
 }
 
-/** Exits with 1 if visitors can't reach the site. An own proxy may not be set up yet, so that is only reported. */
+/** Exits with 1 if visitors can't reach the site. It only warns with an own proxy, or in a deploy: either may be new. */
 async function reportWhetherReachable({ env, ownProxy }: Answers): Promise<void> {
   printStep(`checking that ${env.siteUrl} can be reached`)
 
@@ -175,7 +197,14 @@ async function reportWhetherReachable({ env, ownProxy }: Answers): Promise<void>
   console.log(`\n${usualCausesOfNoAnswer(domainOf(env))}`)
   console.log(`The site keeps running. Once it opens, get a new link to sign in: ${newLink}`)
 
-  if (finding.status === 'problem' && !ownProxy) process.exitCode = 1
+  if (finding.status === 'problem' && !ownProxy && !isDeploy) process.exitCode = 1
+}
+
+/** A deploy ends with these. The link works for ten minutes, and an earlier run's may have been lost with its connection. */
+async function printAddressAndLink({ env, settings }: Answers): Promise<void> {
+  for (const step of organizerSteps(settings, true)) await runStep(step)
+
+  console.log(`Your site is at ${env.siteUrl}`)
 }
 
 /** Adds the settings of the environment and of --env-file to the saved ones. A saved secret always stays. */
@@ -192,11 +221,15 @@ function withEnvironment(saved: Settings): Settings {
 async function checkPorts({ host, port }: Env, savedPort: number, ownProxy: boolean): Promise<Finding> {
   const isUsedByThisSite = port === savedPort && (await succeeds('systemctl', 'is-active', 'quorum'))
   if (!isUsedByThisSite && !(await isPortFree(port, host)))
-    return problem(`Another program listens on ${port}. Stop it, or run: ${repeatCommand(`PORT=${port + 1}`)}`)
+    return problem(`Another program listens on ${port}. Stop it, or ${otherPortAdvice(port + 1)}`)
 
   return fine(
     `The site gets ${port}, and ${ownProxy ? 'your own proxy keeps' : 'Caddy gets'} 80 and 443. Open those two in your firewall.`,
   )
+}
+
+function otherPortAdvice(port: number): string {
+  return isDeploy ? `put PORT=${port} into a file, and add --env-file=FILE.` : `run: ${repeatCommand(`PORT=${port}`)}`
 }
 
 async function sendTestEmail({ mailUrl, mailFrom, organizerEmail, siteUrl }: Env): Promise<void> {

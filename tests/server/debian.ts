@@ -1,55 +1,15 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
-import { promisify } from 'node:util'
-import { expect } from 'vitest'
-import { shellEnv } from '#tests/bench/clone'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished } from 'vitest'
+import { ensureImage, type ImageName, onHost } from '#tests/server/images'
+import { type Finished, type Typed, typeAnswers } from '#tests/server/terminal'
 import { minimumNodeVersion } from '../../lib/programs/install.mjs'
 
-export const onHost = (program: string, ...args: string[]) =>
-  promisify(execFile)(program, args, { env: shellEnv(), maxBuffer: 1e8 })
-
-/** A minimal Debian with the programs that a server would download. It is outside the clone, where no build looks at it. */
-const image = `/var/cache/quorum-test-server/bookworm-node-${minimumNodeVersion}`
-
-async function ensureImage(): Promise<void> {
-  if (existsSync(image)) return
-  const draft = `${image}.partial`
-  rmSync(draft, { recursive: true, force: true })
-  mkdirSync(draft, { recursive: true })
-  const packages = 'systemd,systemd-sysv,dbus,ca-certificates,curl,sudo,caddy,nodejs'
-  await onHost('unshare', '--mount', 'debootstrap', '--variant=minbase', `--include=${packages}`, 'bookworm', draft)
-  // debootstrap can't resolve the dependencies of npm.
-  await onHost(
-    'systemd-nspawn',
-    '--register=no',
-    '--keep-unit',
-    '--pipe',
-    '--bind-ro=/etc/hosts',
-    '-D',
-    draft,
-    'sh',
-    '-c',
-    'exec </dev/null; apt-get update && apt-get install -y --no-install-recommends npm && apt-get clean',
-  )
-  // PostgreSQL's binaries contain their path, so install them under the one that they have in the container.
-  const install = `import('${resolve('lib/programs/install.mjs')}').then(async (m) => { await m.ensureProgram('nodejs'); await m.ensureProgram('postgresql') })`
-  const script = 'mount --bind "$0/srv" /srv && QUORUM_PROGRAMS=/srv/quorum/.data/programs "$1" -e "$2"'
-  await onHost('unshare', '--mount', 'sh', '-c', script, draft, process.execPath, install)
-  renameSync(draft, image)
-}
+/** For the test's own services, since a fresh system has no Node. */
+const node = '/opt/node/bin/node'
 
 export const smtpPassword = 'p@ss/w#rd $1 "é"%'
 
@@ -61,30 +21,33 @@ export class Debian {
   readonly root = join(mkdtempSync(join(tmpdir(), 'quorum-server-')), 'debian')
   #container: ChildProcess | null = null
 
-  static async create(): Promise<Debian> {
-    await ensureImage()
+  /** The system is removed when the test ends. */
+  static async create(image: ImageName = 'prepared'): Promise<Debian> {
     const system = new Debian()
-    await onHost('cp', '-a', image, system.root)
+    // Deleting a system with a clone and its builds takes minutes on a busy machine.
+    onTestFinished(() => system.remove(), 600_000)
+
+    await onHost('cp', '-a', await ensureImage(image), system.root)
+    await onHost('ln', '-s', `/srv/quorum/.data/programs/nodejs-${minimumNodeVersion}`, `${system.root}/opt/node`)
+    const caddyfile = image === 'prepared' ? system.read('/etc/caddy/Caddyfile') : ''
     system.write('/etc/hosts', '127.0.0.1 localhost debian meet.example.org other.example.org\n')
     system.write('/etc/hostname', 'debian\n')
     system.write('/etc/resolv.conf', 'nameserver 127.0.0.1\n')
     system.write(
       '/etc/caddy/Caddyfile',
-      `{\n\tlocal_certs\n\tskip_install_trust\n}\n${system.read('/etc/caddy/Caddyfile')}\nother.example.org {\n\trespond "Another site"\n}\n`,
+      `{\n\tlocal_certs\n\tskip_install_trust\n}\n${caddyfile}\nother.example.org {\n\trespond "Another site"\n}\n`,
     )
     system.write('/opt/smtp/smtp.mts', readFileSync('tests/support/mail/smtp.ts', 'utf8'))
     system.write(
       '/opt/smtp/run.mjs',
-      `import { appendFileSync } from 'node:fs'
+      `import { appendFileSync, existsSync } from 'node:fs'
       import { startSmtp } from './smtp.mts'
       const { replies } = await startSmtp({ port: 2525 })
+      replies.login = () => (existsSync('/opt/smtp/refuses') ? '535 5.7.8 Wrong password' : '235 welcome')
       replies.message = (to, text) => (appendFileSync('/opt/smtp/inbox', JSON.stringify({ to, text }) + '\\n'), '250 taken')`,
     )
     system.write('/opt/smtp/inbox', '')
-    await system.#addService(
-      'smtp',
-      `/srv/quorum/.data/programs/nodejs-${minimumNodeVersion}/bin/node /opt/smtp/run.mjs`,
-    )
+    await system.#addService('smtp', `${node} /opt/smtp/run.mjs`)
 
     await system.#addRegistry()
 
@@ -111,7 +74,7 @@ export class Debian {
       await onHost('tar', '-czf', `${this.root}/opt/registry/${name}.tgz`, '-C', 'node_modules/@img', name)
     }
 
-    await this.#addService('registry', '/usr/bin/node /opt/registry/run.mjs')
+    await this.#addService('registry', `${node} /opt/registry/run.mjs`)
   }
 
   read(file: string): string {
@@ -150,7 +113,7 @@ export class Debian {
   }
 
   /** The container's first process. It counts only once it has its own root, so that no command can run on the host. */
-  #initPid(): string {
+  initPid(): string {
     const pid = this.#container?.pid
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ')
     const init = children.find((child) => child && readFileSync(`/proc/${child}/comm`, 'utf8') === 'systemd\n')
@@ -159,34 +122,19 @@ export class Debian {
   }
 
   /** Runs a shell command as root in /srv/quorum. `typed` has the answers to its prompts, which it gets in a terminal. */
-  async run(
-    command: string,
-    typed: [prompt: string, answer: string][] = [],
-  ): Promise<{ code: number; output: string }> {
+  async run(command: string, typed: Typed = []): Promise<Finished> {
     const shell = typed.length > 0 ? ['script', '/dev/null', '-qec'] : ['sh', '-c']
     const env = ['env', '-i', 'HOME=/root', 'PATH=/usr/sbin:/usr/bin']
     const child = spawn('nsenter', [
       '--all',
       '--target',
-      this.#initPid(),
+      this.initPid(),
       ...env,
       ...shell,
       `cd /srv/quorum && ${command}`,
     ])
-    const answers = [...typed]
-    let output = ''
-    let answeredUpTo = 0
-    for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding('utf8').on('data', (text) => {
-        output += text
-        if (!answers[0] || !output.includes(answers[0][0], answeredUpTo)) return
 
-        answeredUpTo = output.length
-        child.stdin.write(`${answers.shift()?.[1]}\r`)
-      })
-    const [code] = await once(child, 'close')
-    appendFileSync('tests/.results/server.log', `$ ${command}\n${output.slice(0, 6_000)}\n`)
-    return { code, output }
+    return typeAnswers(command, child, typed)
   }
 
   /** Like `run`, in the home folder of `you`, as after `ssh`. */

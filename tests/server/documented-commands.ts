@@ -3,13 +3,12 @@ import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { shellEnv } from '#tests/bench/clone'
-import { type Debian, onHost } from '#tests/server/debian'
+import type { Debian } from '#tests/server/debian'
+import { onHost } from '#tests/server/images'
 
-// The commands of docs/online.md, so that the test runs what people paste.
+// The manual's commands, so that the tests run what people paste.
 
-const page = 'docs/online.md'
-
-function codeBlockWith(words: string): string {
+function codeBlockWith(words: string, page = 'docs/operating.md'): string {
   const blocks = readFileSync(page, 'utf8').split(/^ *```.*\n/m)
   const [block, second] = blocks.filter((text, at) => at % 2 === 1 && text.includes(words))
   if (!block || second) throw new Error(`${page} must have one block of commands with “${words}”.`)
@@ -17,7 +16,9 @@ function codeBlockWith(words: string): string {
   return block
 }
 
-export const commandsOnServer = codeBlockWith('quorum setup')
+export const [firstDeploy = '', nextDeploy = ''] = codeBlockWith('npm run deploy', 'docs/online.md').split('\n')
+
+export const commandsOnServer = codeBlockWith('quorum setup --backup')
 
 /** Runs the laptop's commands in a clone. The container has no network, so `scp` is a copy, and `ssh` does nothing. */
 export async function runCommandsOnLaptop(clone: string, data: string, server: Debian): Promise<void> {

@@ -1,59 +1,16 @@
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { request } from '@playwright/test'
 import sharp from 'sharp'
 import { expect, onTestFinished, test } from 'vitest'
 import { copyFiles } from '#tests/bench/clone'
-import { Debian, onHost, smtpPassword } from '#tests/server/debian'
+import { Debian, smtpPassword } from '#tests/server/debian'
 import { commandsOnServer, runCommandsOnLaptop } from '#tests/server/documented-commands'
+import { onHost } from '#tests/server/images'
+import { aLaptopSite, https, patiently, tokenAfter, trustCaddy } from '#tests/server/sites'
 import { pack } from '#tests/support/sites/installed'
-import { OwnSite } from '#tests/support/sites/own-site'
-import { awaitMail, linkTo, signInByApi } from '#tests/support/sites/site'
-
-// tests/.results/server.log has each command with its output.
-
-const patiently = { timeout: 120_000, interval: 500 }
 
 const teal = sharp({ create: { width: 900, height: 600, channels: 3, background: 'teal' } })
 const cover = (await teal.webp().toBuffer()).toString('base64')
-
-/** A site in local mode, on which Ana was “invited” to an event in a room, whose summary links to the laptop. */
-async function aLaptopSite() {
-  const laptop = await OwnSite.start('laptop')
-  onTestFinished(() => laptop.remove())
-  const api = await request.newContext({ baseURL: laptop.url })
-  onTestFinished(() => api.dispose())
-
-  const event = await laptop.meeting('Launch night')
-  await laptop.rows(
-    `UPDATE "Event" SET "summary" = $1, "mode" = 'in-person', "place" = 'The library' WHERE "id" = $2`,
-    `See ${laptop.url}/about`,
-    event.id,
-  )
-
-  // Only a community that uses check-in sends QR codes.
-  const other = await laptop.meeting('Rehearsal')
-  await laptop.rows(`INSERT INTO "WalkIn" ("id", "eventId", "name", "cameAt") VALUES ($1, $1, 'Wes', now())`, other.id)
-
-  await api.post('/api/subscriptions', { data: { email: 'ana@example.org' } })
-  const token = linkTo(await awaitMail(api, 'ana@example.org', /Confirm/), '/subscribe/')
-    .split('/')
-    .at(-1)
-  await api.post(`/api/subscriptions/${token}`, { data: { action: 'confirm' } })
-
-  await signInByApi(api, 'organizer')
-  await api.post(`/api/organize/events/${event.id}/announcement`, { data: { action: 'send' } })
-  await awaitMail(api, 'ana@example.org', /invited/)
-
-  return { laptop, event }
-}
-
-async function aSystem(): Promise<Debian> {
-  const system = await Debian.create()
-  // Deleting a system with a clone and its builds takes minutes on a busy machine.
-  onTestFinished(() => system.remove(), 600_000)
-  return system
-}
 
 /** Packs the clone, and installs that with the system's own npm. */
 async function installPackage(system: Debian, clone: string): Promise<void> {
@@ -62,40 +19,19 @@ async function installPackage(system: Debian, clone: string): Promise<void> {
   await system.must(`npm install /root/${basename(tarball)}`)
 }
 
-/** Makes curl and Node, also under sudo, trust Caddy's own certificate authority. */
-async function trustCaddy(system: Debian): Promise<void> {
-  const authority = '/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt'
-  await system.must(`cp ${authority} /usr/local/share/ca-certificates/ && update-ca-certificates`)
-
-  system.write('/etc/sudo.env', 'NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt\n')
-  system.write('/etc/sudoers.d/trust', 'Defaults env_file=/etc/sudo.env\n')
-}
-
 /** The command that an output has after these words. */
 const commandAfter = (words: string, output: string) => output.split(words)[1]?.split(/\r?\n/)[0] ?? 'false'
-
-/** A request over https, with the cookies of `who`. With `data`, it is a POST. */
-function https(system: Debian, who: string, path: string, data?: object): Promise<string> {
-  const body = data ? `--json '${JSON.stringify(data)}'` : ''
-  return system.must(
-    `curl -sS --fail-with-body -b /root/${who} -c /root/${who} -H 'Origin: https://meet.example.org' ${body} https://meet.example.org${path}`,
-  )
-}
-
-const tokenAfter = (part: string, text = '') =>
-  new RegExp(`https://meet.example.org/${part}/([\\w.-]+)`).exec(text)?.[1]
 
 test(
   'a community moves from a laptop to a server, survives a reboot and an upgrade, and moves again',
   async () => {
-    rmSync('tests/.results/server.log', { force: true })
     const { laptop, event } = await aLaptopSite()
     const goingAt = async (system: Debian) =>
       JSON.parse(await https(system, 'visitor', `/api/events/${event.slug}`)).going
     const clone = await copyFiles()
     onTestFinished(() => rmSync(clone, { recursive: true }))
     await onHost('cp', '-a', 'node_modules', clone)
-    const first = await aSystem()
+    const first = await Debian.create()
     await runCommandsOnLaptop(clone, laptop.folder, first)
     await laptop.stop()
     await first.boot()
@@ -159,7 +95,7 @@ test(
     const failed = await first.run('sudo npx quorum setup --copy-to "false {}" --yes')
     expect(failed).toMatchObject({ code: 1, output: expect.stringContaining('This step failed: Make a backup') })
     const again = commandAfter('run setup again: ', failed.output)
-    expect(again).toBe("cd /srv/quorum && npx quorum setup --copy-to 'false {}' --yes")
+    expect(again).toBe("sudo quorum setup --copy-to 'false {}' --yes")
     const unchanged = ['Domain', 'SMTP server', 'SMTP user', 'SMTP password', 'Send email from', 'email address']
     const repaired = await first.must('sudo npx quorum setup --backup *.backup.gz', [
       ...unchanged.map((question): [string, string] => [question, '']),
@@ -240,7 +176,7 @@ test(
     await first.shutDown()
 
     // The second system runs from a clone, and starts from the copy. With the old secret, links in sent emails still work.
-    const second = await aSystem()
+    const second = await Debian.create()
     // Without our builds and programs, as after `git clone` and `npm ci`.
     for (const folder of ['.data', '.next']) rmSync(join(clone, folder), { recursive: true, force: true })
     await onHost(
@@ -268,7 +204,7 @@ test(
       output: expect.stringMatching(/Problem +Health.*Problem +Start at boot/s),
     })
     await second.must(
-      'sudo npm run setup -- --yes && sudo -u quorum npm run doctor && cmp lib/cli/deploy/quorum.service /etc/systemd/system/quorum.service',
+      'sudo npm run setup -- --yes && sudo -u quorum npm run doctor && (cd / && sudo quorum doctor) && cmp lib/cli/deploy/quorum.service /etc/systemd/system/quorum.service',
     )
     expect(second.read('/etc/caddy/Caddyfile')).toBe(manualCaddyfile)
 

@@ -9,14 +9,31 @@ import process from 'node:process'
  * @property {string} [account] - who must run it; by default, the account that runs this process
  */
 
+/** The command that `setup` and `deploy` install on a server, from lib/cli/deploy/quorum.sh. */
+export const serverCommandFile = '/usr/local/bin/quorum'
+
+/**
+ * `sudo quorum` if this machine has that command for the site in this folder, and otherwise `call`.
+ * @type {(home: string, call: string, file?: string) => string}
+ */
+export function callFor(home, call, file = serverCommandFile) {
+  try {
+    return readFileSync(file, 'utf8').includes(`\nfolder=${home}\n`) ? 'sudo quorum' : call
+  } catch {
+    return call
+  }
+}
+
 /**
  * A command that works when it is pasted into the operator's shell, in any folder. Outside the site's folder, npx would
  * ask the registry for a package named quorum, which isn't ours.
- * @param {{ home: string, call?: string }} place - `call` is `npm run`, `npx quorum`, or in a container `quorum`
+ * @param {{ home: string, call?: string }} place - `call` is `npm run`, `npx quorum`, `sudo quorum`, or in a container `quorum`
  * @param {string} command
  * @param {CommandOptions} [options]
  */
 export function commandLineOf({ home, call = 'npm run' }, command, { args, settings, account } = {}) {
+  if (call === 'sudo quorum') return ['sudo', settings, 'quorum', command, args].filter(Boolean).join(' ')
+
   const words = call === 'npm run' ? npmScriptWords(command, args) : [call, command, args]
   if (process.platform === 'win32') return powerShellLineOf(home, settings, words)
 

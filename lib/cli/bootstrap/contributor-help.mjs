@@ -16,7 +16,7 @@ export const contributorHelp = {
   test: { does: 'Run the quick tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
   'test-slow': { does: 'Run the slow tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
-  'test-server': { does: 'Run the tests of setup on Debian, as root.', takes: '', options: [] },
+  'test-server': { does: 'Run the tests of deploy and setup on Debian, as root.', takes: '', options: [] },
   check: {
     does: 'Run types, lint and unit tests for the uncommitted changes, or only these test files.',
     takes: '[FILE...]',

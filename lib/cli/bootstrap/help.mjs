@@ -94,7 +94,18 @@ const helpByCommand = {
   },
 }
 
-const helpInClone = { ...helpByCommand, ...contributorHelp }
+/** @type {Help} */
+const deployHelp = {
+  does: 'Put the site online on a Debian or Ubuntu server, over ssh. Run it again to upgrade. Files are this computer’s.',
+  takes: '[USER@HOST[:PORT]]',
+  options: [
+    ...(helpByCommand.setup?.options ?? []),
+    ['--force', 'upgrade even if the server has a newer or another commit'],
+  ],
+}
+
+/** @type {Record<string, Help>} */
+const helpInClone = { ...helpByCommand, deploy: deployHelp, ...contributorHelp }
 
 export const operatorCommands = Object.keys(helpByCommand)
 export const cloneCommands = Object.keys(helpInClone)
@@ -191,7 +202,8 @@ function describeUnknownOption(command, name, known) {
 /** @type {(call: string) => string} */
 function formatCommandList(call) {
   const width = Math.max(...operatorCommands.map((name) => name.length))
-  const rows = Object.entries(helpByCommand).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
+  const listed = call === 'npm run' ? { ...helpByCommand, deploy: deployHelp } : helpByCommand
+  const rows = Object.entries(listed).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
   return [
     `Usage: ${call} COMMAND`,
     '',

@@ -33,12 +33,16 @@ const identifyingSettings = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
  */
 export function resolveSettings(command, args, env, place) {
   const { warn = console.warn } = place
-  const { file, rest } = extractEnvFileOption(args)
+  const { file: typed, rest } = extractEnvFileOption(args)
+  const file = typed && resolve(env.QUORUM_TYPED_IN || '.', typed)
+  // The file of `deploy` has the server's settings, and not the laptop's.
+  if (command === 'deploy') return { args: rest, env: { ...env, QUORUM_ENV_FILE: file ?? undefined } }
+
   // A dry run of `import` needs no site settings unless it has one of these options.
   const usesSite = rest.some((arg) => /^--(?:agreed|ask|event|compare)\b/.test(arg))
   if (command === 'import' && rest.includes('--dry-run') && !usesSite) return { args: rest, env }
   const site = file
-    ? readEnvFileOption(resolve(file), warn)
+    ? readEnvFileOption(file, warn)
     : siteCommands.includes(command)
       ? findSiteSettings(command, env, place)
       : {}
@@ -57,7 +61,7 @@ export function resolveSettings(command, args, env, place) {
   if (siteCommands.includes(command)) refuseRootIfSiteHasAccount(command, args, resolved, place)
 
   // `setup` prints the command that repeats it.
-  if (command === 'setup' && file) return { args: rest, env: { ...resolved, QUORUM_ENV_FILE: resolve(file) } }
+  if (command === 'setup' && file) return { args: rest, env: { ...resolved, QUORUM_ENV_FILE: file } }
 
   return { args: rest, env: resolved }
 }

@@ -28,8 +28,13 @@ export function checkMemory(isClone: boolean, { memory, swap } = measureMemory()
 export async function checkFreeSpace(folder: string, bytes: number): Promise<Finding> {
   const disk = await measureDiskSpace(folder)
   if (!disk) return unknown(`The disk with ${folder} reports no size.`)
-  const text = `${folder} has ${gigabytes(disk.free)} free.`
-  return disk.free < bytes ? problem(`${text} Make room for ${gigabytes(bytes)}.`) : fine(text)
+
+  return judgeFreeSpace(folder, disk.free, bytes)
+}
+
+export function judgeFreeSpace(folder: string, free: number, bytes: number): Finding {
+  const text = `${folder} has ${gigabytes(free)} free.`
+  return free < bytes ? problem(`${text} Make room for ${gigabytes(bytes)}.`) : fine(text)
 }
 
 export async function checkDrawing(): Promise<Finding> {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
-import { type CommandOptions, commandLineOf } from '../bootstrap/command-line.mjs'
+import { type CommandOptions, callFor, commandLineOf } from '../bootstrap/command-line.mjs'
 
 /** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../../..')
@@ -13,11 +13,16 @@ export const home: string = process.env.QUORUM_HOME ?? root
 /** Whether this process runs in the container image, whose files never change. */
 export const inContainer: boolean = Boolean(process.env.QUORUM_CONTAINER)
 
-/** A command as the operator types it: with npm in a clone, npx for an installed package, or `quorum` in a container. */
+/** A command as the operator types it: with npm in a clone, npx for an installed package, or `quorum` on a server or in a container. */
 export function formatCliCommand(command: string, args = '', options: Omit<CommandOptions, 'args'> = {}): string {
-  const callOutsideContainer = home === root ? 'npm run' : 'npx quorum'
+  const callOutsideContainer = callFor(home, home === root ? 'npm run' : 'npx quorum')
 
   return commandLineOf({ home, call: inContainer ? 'quorum' : callOutsideContainer }, command, { args, ...options })
+}
+
+/** The full path of a file that an operator named. The command `quorum` changes the folder before we start. */
+export function typedPath(path: string): string {
+  return resolve(process.env.QUORUM_TYPED_IN || home, path)
 }
 
 /** The folder for persistent data. Local and production mode have separate ones, and `QUORUM_DATA` overrides both. */

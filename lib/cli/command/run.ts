@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
@@ -15,8 +15,11 @@ export const toolEnvironment = { NEXT_TELEMETRY_DISABLED: '1', CHECKPOINT_DISABL
 
 const running = new Set<ChildProcess>()
 
-/** `show` prints the program's output instead of capturing it. `env` is added to this process's environment. */
-export type RunOptions = { show?: boolean; env?: Record<string, string>; timeoutMs?: number }
+/**
+ * `show` prints the program's output instead of capturing it, and `stdio` decides that for each stream. `env` is added to
+ * this process's environment.
+ */
+export type RunOptions = { show?: boolean; stdio?: StdioOptions; env?: Record<string, string>; timeoutMs?: number }
 
 /**
  * Runs a program in the repository's folder, with this process's Node first in PATH, because the machine's may be
@@ -29,7 +32,7 @@ export function runChildProgram(command: string, args: string[], options: RunOpt
       cwd: root,
       env: { ...process.env, ...toolEnvironment, PATH, ...options.env },
       timeout: options.timeoutMs,
-      stdio: options.show ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+      stdio: options.stdio ?? (options.show ? 'inherit' : ['ignore', 'pipe', 'pipe']),
     })
     running.add(child)
     const parts: Buffer[] = []

@@ -8,6 +8,9 @@ export type PackageMetadata = {
   build: string
   /** The target of each symlink in the build, by its path. npm does not pack symlinks. */
   links: Record<string, string>
+  /** The commit that it was made from, and whether there were uncommitted changes. Packages up to 0.8.0 have neither. */
+  commit?: string | null
+  hasChanges?: boolean
 }
 
 /** The folder in the repository into which the package is written. */

@@ -71,7 +71,7 @@ function readSiteInfo(port: number): { data: string; build?: string; version?: s
   }
 }
 
-function quorumVersion(): string {
+export function quorumVersion(): string {
   return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version
 }
 

@@ -32,6 +32,12 @@ export function unitTextOf(folder: string, script: string): string {
   )
 }
 
+export function commandTextOf(folder: string, script: string): string {
+  return readFileSync(join(root, 'lib/cli/deploy/quorum.sh'), 'utf8')
+    .replace(/^folder=.*/m, `folder=${folder}`)
+    .replace(/^script=.*/m, `script=${script}`)
+}
+
 export function proxyTextOf(example: 'Caddyfile' | 'nginx.conf', domain: string, port: number): string {
   return exampleOf(example).replaceAll('meet.example.org', domain).replaceAll(':3000', `:${port}`)
 }

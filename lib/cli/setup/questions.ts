@@ -1,21 +1,23 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
 import { domainToASCII } from 'node:url'
 import { parseArgs } from 'node:util'
 import type { Finding } from '#lib/cli/checks/finding'
-import { home } from '#lib/cli/command/data-folder'
+import { typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import type { SendingSite } from '#lib/mail/rules-smtp-options'
 import { decodeFile } from '../bootstrap/env-file.mjs'
+
+/** Whether `npm run deploy` runs this setup. The variable holds the domain to suggest, if the server's name is one. */
+export const isDeploy: boolean = process.env.QUORUM_DEPLOY !== undefined
 
 export type Settings = Record<string, string>
 
 const text = { type: 'string' } as const
 const flag = { type: 'boolean' } as const
-const options = {
+export const setupOptions = {
   domain: text,
   smtp: text,
   'smtp-user': text,
@@ -29,8 +31,11 @@ const options = {
   yes: flag,
 }
 
-export const readFlags = (args: string[]) => parseArgs({ args, options }).values
+export const readFlags = (args: string[]) => parseArgs({ args, options: setupOptions }).values
 export type Flags = ReturnType<typeof readFlags>
+
+/** Questions end by themselves, since one behind a lost connection would keep the next deploy waiting. */
+const answerTimeoutMs = 15 * 60_000
 
 /** Asks a question. An empty answer gives `suggestion`. */
 export type Ask = (question: string, suggestion: string, options?: { secret?: true }) => Promise<string>
@@ -41,7 +46,7 @@ export const askInTerminal: Ask = async (question, suggestion, { secret } = {}) 
   const terminal = createInterface({ input: process.stdin, output, terminal: true })
   if (secret) process.stdout.write(prompt)
   try {
-    const answer = await terminal.question(prompt)
+    const answer = await terminal.question(prompt, isDeploy ? { signal: AbortSignal.timeout(answerTimeoutMs) } : {})
     return (secret ? answer : answer.trim()) || suggestion
   } catch {
     throw new Refusal('Nothing was changed.')
@@ -95,14 +100,21 @@ export async function askForSettings(
 }
 
 async function askForDomain(flags: Flags, known: URL | null, ask: Ask): Promise<string> {
-  const typed = flags.domain ?? (await ask('Domain, such as meet.example.org', known?.host ?? ''))
+  const typed =
+    flags.domain ?? (await ask('Domain, such as meet.example.org', known?.host ?? process.env.QUORUM_DEPLOY ?? ''))
 
-  const name = typed.replace(/^https?:\/\/|\/$/gi, '')
-  const domain = /[/:?#]/.test(name) ? '' : domainToASCII(name)
-  if (!/^(?:[a-z\d-]+\.)+[a-z][a-z\d-]+$/.test(domain))
-    throw new Refusal('Name the domain, without a port or a path: --domain meet.example.org')
+  const domain = parseDomain(typed)
+  if (!domain) throw new Refusal('Name the domain, without a port or a path: --domain meet.example.org')
 
   return domain
+}
+
+/** The domain in what someone typed; null if it is none, such as an IP address. */
+export function parseDomain(typed: string): string | null {
+  const name = typed.replace(/^https?:\/\/|\/$/gi, '')
+  const domain = /[/:?#]/.test(name) ? '' : domainToASCII(name)
+
+  return /^(?:[a-z\d-]+\.)+[a-z][a-z\d-]+$/.test(domain) ? domain : null
 }
 
 /** After a failure, the last answers are the defaults, so that another port is all that one types. */
@@ -133,7 +145,7 @@ async function askForMailUrl(flags: Flags, known: URL | null, ask: Ask): Promise
   const user = flags['smtp-user'] ?? (await ask('SMTP user', decodeURIComponent(saved.username)))
   const file = flags['smtp-password-file']
   const password = file
-    ? decodeFile(readFileSync(resolve(home, file))).replace(/[\r\n]/g, '')
+    ? decodeFile(readFileSync(typedPath(file))).replace(/[\r\n]/g, '')
     : user && (await ask('SMTP password', decodeURIComponent(saved.password), { secret: true }))
   if (user && !password)
     throw new Refusal('Type the SMTP password when asked, or put it in a file: --smtp-password-file FILE')

@@ -7,12 +7,14 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { verifyBackup } from '#lib/db/backup/restore'
 import { findBinariesForDataFolder } from '#lib/db/embedded/postgres-launch-config'
 import { type Env, isCopyCommand } from '#lib/env'
-import { readIfExists, replaceFile, setupMarker, unitTextOf, withSettings } from './files.ts'
+import { serverCommandFile } from '../bootstrap/command-line.mjs'
+import { commandTextOf, readIfExists, replaceFile, setupMarker, unitTextOf, withSettings } from './files.ts'
 import type { Settings } from './questions.ts'
 import {
   entryScript,
   isClone,
   runAsSite,
+  runAsSiteToItsEnd,
   runOrThrow,
   type SetupStep,
   serviceDataFolder,
@@ -117,7 +119,17 @@ export function installSteps(settings: Settings): SetupStep[] {
         await runOrThrow('systemctl', 'daemon-reload')
       },
     },
+    ...commandSteps(),
   ]
+}
+
+/** No step if another program has the name. */
+function commandSteps(): SetupStep[] {
+  const text = commandTextOf(home, entryScript)
+  if (!(readIfExists(serverCommandFile) || text).includes('\n# The command `quorum`')) return []
+
+  const run = async () => replaceFile(serverCommandFile, text, { mode: 0o755 })
+  return [{ description: `Install the command ${serverCommandFile}`, run }]
 }
 
 /** Checks the backup at once. There is no step if an earlier run has restored the same backup. */
@@ -131,8 +143,14 @@ export async function restoreSteps(settings: Settings, file: string): Promise<Se
   if (hasDatabase && readIfExists(marker) === madeAt) return []
   const run = async () => {
     await runOrThrow('install', '-m', '600', ...ownedBySite, file, temporaryCopy)
-    await runAsSite(settings, 'restore', temporaryCopy).finally(() => rmSync(temporaryCopy))
-    replaceFile(marker, madeAt)
+    // If the marker were missing after a restore, the next run would try to restore into a full database.
+    try {
+      const output = runAsSiteToItsEnd(settings, 'restore', temporaryCopy)
+      replaceFile(marker, madeAt)
+      process.stdout.write(output)
+    } finally {
+      rmSync(temporaryCopy)
+    }
   }
   return [{ description: `Restore the backup of ${madeAt}`, run }]
 }

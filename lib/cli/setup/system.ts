@@ -10,6 +10,9 @@ export const settingsFile = '/etc/quorum.env'
 export const unitFile = '/etc/systemd/system/quorum.service'
 export const serviceDataFolder = '/var/lib/quorum'
 
+/** Marks a first deploy that hasn't finished, and holds its backup (lib/cli/ssh/install.sh). */
+export const unfinishedDeployFolder = '/var/lib/quorum-deploy/unfinished'
+
 export const isClone = home === root
 
 /** The script that runs the site's commands, from the site's folder. */
@@ -44,8 +47,7 @@ function homeOfSiteAccount(): string {
   return execFileSync('getent', ['passwd', 'quorum'], { encoding: 'utf8' }).split(':')[5] ?? serviceDataFolder
 }
 
-/** Runs one of the site's commands as its account, and shows the output. */
-export async function runAsSite(settings: Settings, command: string, ...args: string[]): Promise<void> {
+function optionsAsSite(settings: Settings) {
   const env = {
     NODE_ENV: 'production' as const,
     PATH,
@@ -53,11 +55,28 @@ export async function runAsSite(settings: Settings, command: string, ...args: st
     QUORUM_DATA: serviceDataFolder,
     ...settings,
   }
+
+  return { ...siteAccount(), cwd: home, env }
+}
+
+/** Runs one of the site's commands as its account, and shows the output. */
+export async function runAsSite(settings: Settings, command: string, ...args: string[]): Promise<void> {
   const { status, error } = spawnSync('node', [entryScript, command, ...args], {
-    ...siteAccount(),
-    cwd: home,
-    env,
+    ...optionsAsSite(settings),
     stdio: 'inherit',
   })
   if (status !== 0) throw new Refusal(error?.message ?? `The command ${command} failed. See its output above.`)
+}
+
+/** Like `runAsSite`, but away from the terminal, so that neither Ctrl-C nor a lost connection stops it. Returns its output. */
+export function runAsSiteToItsEnd(settings: Settings, command: string, ...args: string[]): string {
+  const options = { ...optionsAsSite(settings), encoding: 'utf8' } as const
+  const { status, stdout, stderr, error } = spawnSync(
+    'setsid',
+    ['--wait', 'node', entryScript, command, ...args],
+    options,
+  )
+  if (status !== 0) throw new Refusal(error?.message ?? `${stdout}${stderr}`.trim())
+
+  return stdout + stderr
 }

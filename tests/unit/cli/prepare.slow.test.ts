@@ -67,7 +67,7 @@ it.each([
   }
 })
 
-it.each(['README.md', 'docs/online.md', 'docs/package.md'])(
+it.each(['README.md', 'docs/operating.md', 'docs/package.md'])(
   '%s packs also where npm is set to ignore scripts',
   (file) => {
     const commands = readFileSync(file, 'utf8').match(/npm pack\b[^`\n]*/g)

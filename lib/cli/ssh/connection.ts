@@ -1,0 +1,103 @@
+import { createHash } from 'node:crypto'
+import { closeSync, openSync, readdirSync } from 'node:fs'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { home, root } from '#lib/cli/command/data-folder'
+import { Refusal } from '#lib/cli/command/refusal'
+import { type RunOptions, type RunResult, runChildProgram } from '#lib/cli/command/run'
+import { printStep } from '#lib/cli/command/steps'
+import { parseDomain } from '#lib/cli/setup/questions'
+import { quoted } from '../bootstrap/command-line.mjs'
+import type { Address } from './address.ts'
+
+const scripts = ['ssh/install.sh', 'ssh/upgrade.sh', 'deploy/quorum.sh'].map((path) => join(root, 'lib/cli', path))
+
+/** In the account's home. Each clone has its own, so that its next deploy clears what a lost connection left. */
+const uploadFolder = `.quorum-upload-${createHash('sha256').update(`${hostname()} ${home}`).digest('hex').slice(0, 8)}`
+
+/** ssh exits with 255 for its own errors, and sudo with 1. install.sh uses neither. */
+const exitCodes = { noProgram: 127, noConnection: 255, noSudo: 1 }
+
+const tryAgain = 'Run the same command again, and it finishes the job.'
+
+/** The system's ssh and scp. They share one connection, so that a password is asked once. */
+export class Connection {
+  readonly address: Address
+  readonly #options: string[]
+  #hasUploaded = false
+
+  constructor(address: Address, socket: string) {
+    const { user, port } = address
+    const shared = ['ControlMaster=auto', `ControlPath="${socket}"`, 'ControlPersist=30m']
+    const timeouts = ['ConnectTimeout=20', 'ServerAliveInterval=15']
+    const named = [...(user ? [`User=${user}`] : []), ...(port ? [`Port=${port}`] : [])]
+
+    this.address = address
+    this.#options = [...shared, ...timeouts, ...named].flatMap((option) => ['-o', option])
+  }
+
+  #ssh(flags: string[], command: string[], options: RunOptions = {}): Promise<RunResult> {
+    return runChildProgram('ssh', [...this.#options, ...flags, '--', this.address.host, ...command], options)
+  }
+
+  /** Runs a script as the account that signs in, and returns what it prints. */
+  async runScript(file: string): Promise<string> {
+    const input = openSync(file, 'r')
+    const { code, output } = await this.#ssh(['-T'], ['sh'], { stdio: [input, 'pipe', 'inherit'] })
+    closeSync(input)
+
+    if (code === exitCodes.noProgram) throw new Refusal('deploy needs ssh and scp. Install OpenSSH’s client.')
+    if (code !== 0)
+      throw new Refusal(
+        `ssh can’t sign in to ${this.address.text}, for the reason above. Check the address, your key, and the server’s firewall.`,
+      )
+    return output
+  }
+
+  /** The host if it is a domain, or else the domain that its alias stands for. Empty if there is none. */
+  async findDomain(): Promise<string> {
+    const settings = async () => (await this.#ssh(['-G'], [])).output
+
+    return parseDomain(this.address.host) ?? parseDomain(/^hostname (.*)$/m.exec(await settings())?.[1] ?? '') ?? ''
+  }
+
+  /** Uploads a folder's files, and runs install.sh as root, in the user's terminal. It is the only use of sudo. */
+  async uploadAndInstall(folder: string, args: string[]): Promise<void> {
+    await this.#upload([...readdirSync(folder).map((name) => join(folder, name)), ...scripts])
+
+    // The account's own shell may not be sh, so it only starts one.
+    const asRoot = 'if [ "$(id -u)" = 0 ]; then exec sh "$@"; else exec sudo sh "$@"; fi'
+    const command = ['sh', '-c', asRoot, 'sh', `${uploadFolder}/install.sh`, ...args].map(quoted).join(' ')
+    const { code } = await this.#ssh([process.stdin.isTTY ? '-t' : '-T', '-q'], [command], { show: true })
+
+    if (code === exitCodes.noConnection)
+      throw new Refusal(`The connection to ${this.address.text} was lost. ${tryAgain}`)
+    if (code === exitCodes.noSudo)
+      throw new Refusal(
+        `sudo refused ${this.address.text}, so nothing was changed. Deploy as root, or with an account that may use sudo.`,
+      )
+    if (code !== 0) throw new Refusal('The deploy didn’t finish.')
+  }
+
+  async #upload(files: string[]): Promise<void> {
+    const { host } = this.address
+    const target = `${host.includes(':') ? `[${host}]` : host}:${uploadFolder}/`
+    const onServer = (command: string) => this.#ssh(['-T'], [command], { stdio: ['ignore', 'ignore', 'inherit'] })
+
+    printStep('uploading')
+    this.#hasUploaded = true
+    const made = await onServer(`rm -rf ${uploadFolder} && mkdir -m 700 ${uploadFolder}`)
+    const copied =
+      made.code === 0 ? await runChildProgram('scp', [...this.#options, '--', ...files, target], { show: true }) : made
+    if (copied.code !== 0)
+      throw new Refusal(`The upload failed: the connection was lost, or the server’s disk is full. ${tryAgain}`)
+  }
+
+  /** Also removes the upload, in case install.sh never ran. */
+  async close(): Promise<void> {
+    if (this.#hasUploaded)
+      await this.#ssh(['-T', '-o', 'BatchMode=yes'], [`rm -rf ${uploadFolder}`], { stdio: 'ignore' })
+
+    await this.#ssh(['-O', 'exit'], [], { stdio: 'ignore' })
+  }
+}

@@ -1,0 +1,203 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { release, releaseClone } from '#tests/bench/clone'
+import { Debian, smtpPassword } from '#tests/server/debian'
+import { firstDeploy, nextDeploy } from '#tests/server/documented-commands'
+import { Laptop } from '#tests/server/laptop'
+import { aLaptopSite, https, patiently, tokenAfter, trustCaddy } from '#tests/server/sites'
+import type { Finished, Typed } from '#tests/server/terminal'
+import { pack } from '#tests/support/sites/installed'
+
+const failure = (output: RegExp) => ({ code: 1, output: expect.stringMatching(output) })
+const success = (output: RegExp) => ({ code: 0, output: expect.stringMatching(output) })
+
+/** The build that serves, the one that a reboot would start, and the tarballs. */
+async function buildsOn(server: Debian): Promise<string[]> {
+  const found = await server.must(
+    'cat /var/lib/quorum/site-3000.json node_modules/quorum/.next/package/packed.json; ls packages',
+  )
+
+  return [...found.matchAll(/(?<="build":".next\/builds\/)\w+|\w{16}(?=\.tgz)/g)].flat()
+}
+
+/** Asks for a page again and again while `work` runs. Returns the statuses that it got. */
+async function statusesDuring(server: Debian, work: () => Promise<void>): Promise<string[]> {
+  const ask = 'curl -s -o /dev/null -w "%{http_code}\\n" https://meet.example.org/events'
+  server.write('/root/ask.sh', `while :; do ${ask}; sleep 0.05; done > /root/statuses`)
+  await server.must('systemd-run --quiet --unit=ask sh /root/ask.sh')
+  await work()
+  await server.must('systemctl stop ask')
+
+  return [...new Set(server.read('/root/statuses').trim().split('\n'))]
+}
+
+test(
+  'a community goes online with one command, and is upgraded with the same, also on bad days',
+  async () => {
+    const { laptop: site, event } = await aLaptopSite()
+    await site.rows(`UPDATE "Site" SET "stage" = 'ready'`)
+    const server = await Debian.create('fresh')
+    const laptop = await Laptop.create(server)
+    const deploy = (command: string, typed?: Typed): Promise<Finished> => laptop.run(command, typed, site.folder)
+    const going = async () => JSON.parse(await https(server, 'visitor', `/api/events/${event.slug}`)).going
+    await server.boot()
+
+    // Nothing is installed without sudo, without sshd, or by a dry run.
+    await server.must('echo you:secret | chpasswd')
+    expect(await deploy('npm run deploy -- meetup', [['password:', 'secret']])).toMatchObject(
+      failure(/the server has no sudo/),
+    )
+    await server.must('systemctl stop ssh')
+    expect(await deploy(firstDeploy)).toMatchObject(failure(/ssh can’t sign in to root@meet.example.org/))
+    await server.must('systemctl start ssh')
+    expect(await deploy('npm run deploy -- root@meet.example.org --dry-run')).toMatchObject(
+      success(/Debian.*moves along.*dry run/s),
+    )
+    expect(await server.must('ls -A /root /var/lib; command -v npm caddy || true')).not.toMatch(/quorum|npm|caddy/)
+
+    // The mail server refuses the password. Files and answers stay text, and the backup stays private.
+    server.write('/opt/smtp/refuses', '')
+    writeFileSync(join(laptop.clone, '.data/my password'), smtpPassword)
+    const flags = `--smtp 127.0.0.1:2525 --smtp-user="-o'x \\$(reboot)" --smtp-password-file '.data/my password' --from hello@example.org --organizer olga@example.org --yes`
+    const withFlags = `npm run deploy -- root@meet.example.org ${flags}`
+    expect(await deploy(withFlags)).toMatchObject(
+      failure(/Problem +Mail server.*Wrong password.*run the same command again/s),
+    )
+    expect(await server.runAsYou('cat /var/lib/quorum-deploy/unfinished/community.backup.gz')).toMatchObject(
+      failure(/Permission denied/),
+    )
+    expect(await server.must('ls -A /root')).not.toContain('quorum')
+    await server.must('rm /opt/smtp/refuses')
+
+    // The connection is lost during the restore.
+    expect(
+      await deploy(withFlags, [[' s  Restore the backup', () => setTimeout(laptop.cutConnection, 1_500)]]),
+    ).toMatchObject(failure(/connection .* was lost/))
+    expect(server.read('/etc/quorum.env')).toContain(encodeURIComponent("-o'x $(reboot)"))
+
+    // The manual's command finishes the job, with the backup from before. The certificate only causes a warning.
+    await site.rows(`UPDATE "Event" SET "title" = 'Changed on the laptop'`)
+    const questions = [
+      '[meet.example.org]',
+      'SMTP server',
+      'SMTP user',
+      'SMTP password',
+      'Send email from',
+      'email address',
+    ]
+    const online = await deploy(firstDeploy, [
+      ...questions.map((question): [string, string] => [question, '']),
+      ['Go ahead', 'yes'],
+    ])
+    expect(online).toMatchObject(
+      success(
+        /continues.*Browsers won’t trust it.*sign-in\/link.*Your site is at https:..meet.example.org\s+From now on, the laptop’s copy/s,
+      ),
+    )
+    expect(online.output).not.toContain(smtpPassword)
+    expect(
+      await server.must('find /var/lib/quorum-deploy /root /srv/quorum -name "*.backup.gz" -o -name smtp-password'),
+    ).toBe('')
+
+    // Olga signs in and invites Ana, who RSVPs.
+    await trustCaddy(server)
+    expect(await https(server, 'visitor', `/api/events/${event.slug}`)).toContain('Launch night')
+    await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', online.output), name: 'Olga' })
+    await https(server, 'olga', `/api/organize/events/${event.id}/announcement`, { action: 'send-late' })
+    await expect.poll(() => server.mailsTo('ana@example.org'), patiently).toHaveLength(1)
+    await https(server, 'ana', `/api/invitations/${tokenAfter('invitation', server.mailsTo('ana@example.org')[0])}`, {
+      name: 'Ana',
+    })
+    expect(await going()).toBe(1)
+
+    // The server's command works from any folder, as the site's account.
+    expect((await server.runAsYou('sudo quorum doctor')).output).toMatch(/Fine +Health.*Fine +Pictures/s)
+    expect(
+      await server.runAsYou('cd /tmp; sudo quorum backup here; sudo stat -c %U here /usr/local/bin/quorum'),
+    ).toMatchObject(success(/\nquorum\nroot\n$/))
+    expect(await server.runAsYou('sudo quorum organizer')).toMatchObject(
+      failure(/: sudo quorum organizer you@example.org/),
+    )
+
+    expect(await deploy(nextDeploy)).toMatchObject(success(/nothing is new/))
+
+    // An upgrade with a migration fails no request, and runs nothing as root that the site's account has changed.
+    const first = await laptop.git('rev-parse', '--short=9', 'HEAD')
+    const [firstBuild] = await buildsOn(server)
+    mkdirSync(join(laptop.clone, 'prisma/migrations/99990101000000_next'))
+    const second = await laptop.commitLine(
+      'prisma/migrations/99990101000000_next/migration.sql',
+      'CREATE TABLE "Next" ("id" int);',
+    )
+    await server.must(
+      `cd /opt/node/bin && mv node real && printf '#!/bin/sh\\nid -un >> /var/lib/quorum/ran-as\\nexec /opt/node/bin/real "$@"\\n' > node && chmod 755 node`,
+    )
+    const statuses = await statusesDuring(server, async () => {
+      expect(await deploy(nextDeploy)).toMatchObject(
+        success(new RegExp(`commit ${second} .* replaces commit ${first} .* is running`, 's')),
+      )
+    })
+    expect(statuses).toEqual(['200'])
+    expect(server.read('/var/lib/quorum/ran-as')).toMatch(/^(quorum\n)+$/)
+    await server.must('mv /opt/node/bin/real /opt/node/bin/node')
+    const builds = await buildsOn(server)
+    expect(builds).toEqual(Array(3).fill(expect.not.stringMatching(`${firstBuild}`)))
+
+    // A broken package is put back, so a reboot starts the old one.
+    await laptop.commitLine('lib/http/server/server.ts', "throw new Error('Broken on purpose')")
+    expect(await deploy(nextDeploy)).toMatchObject(failure(/Broken on purpose.*The old version is installed again/s))
+    await server.shutDown()
+    await server.boot()
+    await expect.poll(going, patiently).toBe(1)
+    expect(await buildsOn(server)).toEqual(builds)
+
+    // Going back takes a flag. The job outlives its connection.
+    await laptop.git('checkout', first)
+    expect(await deploy(nextDeploy)).toMatchObject(failure(/doesn’t include.*--force/s))
+    expect(await deploy('npm run deploy -- --force', [['Installing the package', laptop.cutConnection]])).toMatchObject(
+      failure(/was lost/),
+    )
+    expect(await deploy('npm run deploy -- --force')).toMatchObject(success(/nothing is new/))
+    expect(await buildsOn(server)).toEqual(Array(3).fill(firstBuild))
+    expect(await going()).toBe(1)
+  },
+  40 * 60_000,
+)
+
+test(
+  `a second laptop upgrades a site of ${release.name}, with one password for ssh and one for sudo`,
+  async () => {
+    const server = await Debian.create()
+    const laptop = await Laptop.create(server)
+    const { tarball } = await pack((await releaseClone()) ?? '', server.root)
+    server.write('/srv/quorum/old.tgz', readFileSync(tarball))
+    server.write('/etc/sudoers.d/you', 'you ALL=(ALL:ALL) ALL\n')
+    await server.boot()
+    await expect.poll(() => trustCaddy(server), patiently).toBeUndefined()
+
+    const flags =
+      '--domain meet.example.org --smtp 127.0.0.1:2525 --from hello@example.org --organizer olga@example.org --yes'
+    const setUp = await server.must(
+      `echo you:secret | chpasswd && npm install ./*.tgz && sudo npx quorum setup ${flags}`,
+    )
+    await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
+    const settings = server.read('/etc/quorum.env')
+
+    const upgraded = await laptop.run('npm run deploy -- meetup', [
+      ['s password:', 'secret'],
+      ['[sudo] password', 'secret'],
+    ])
+
+    expect(upgraded).toMatchObject(success(new RegExp(`replaces version ${release.name} .* is running`, 's')))
+    expect(upgraded.output.match(/password/g)).toHaveLength(2)
+    expect(upgraded.output).toMatch(/package.tgz +100%/)
+    expect(server.read('/etc/quorum.env')).toBe(settings)
+    expect(await https(server, 'olga', '/api/own-data')).toContain('olga@example.org')
+    expect(await server.must('ls -A /home/you')).not.toContain('quorum')
+    expect(existsSync(`${server.root}/var/lib/quorum-deploy/before`)).toBe(false)
+    for (const command of ['sudo quorum doctor', 'sudo -u quorum npx quorum doctor'])
+      expect((await server.run(command)).output).toMatch(/Fine +Health/)
+  },
+  40 * 60_000,
+)
