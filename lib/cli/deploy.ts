@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -8,18 +8,20 @@ import { printStep, runCommand } from '#lib/cli/command/steps'
 import { readSourceCommit } from '#lib/cli/package/source-commit'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { quorumVersion } from '#lib/cli/serve/running'
-import { setupOptions } from '#lib/cli/setup/questions'
-import { chooseServer, rememberServer } from '#lib/cli/ssh/address'
+import { domainOrRefuse, setupOptions } from '#lib/cli/setup/questions'
+import { chooseServer, rememberServer, rememberServerIfNone } from '#lib/cli/ssh/address'
 import { Connection } from '#lib/cli/ssh/connection'
-import { addCommunity, addNamedFiles, addPackage, hasLaptopCommunity } from '#lib/cli/ssh/files'
+import { addCommunity, addNamedFiles, addPackage, readLaptopStage } from '#lib/cli/ssh/files'
 import { checkServer, inspectServer, type Server } from '#lib/cli/ssh/server'
 import { describeVersion, refuseToGoBack, type Version } from '#lib/cli/ssh/versions'
 import { withLock } from '#lib/db/embedded/lock-file'
 
-// npm run deploy [-- USER@HOST]: puts the site online over ssh, or upgrades it. lib/cli/ssh/install.sh is the server's part.
+// npm run deploy [-- USER@HOST]: puts the site online over ssh, or upgrades it. Its parts are in lib/cli/ssh, where
+// install.sh is the server's. lib/cli/deploy has the files that end up on a server.
 
 const options = { ...setupOptions, force: { type: 'boolean' } } as const
-const readArguments = () => parseArgs({ options, allowPositionals: true })
+
+const lockFile = join(home, '.data', 'deploy.lock')
 
 type Flags = ReturnType<typeof readArguments>['values']
 
@@ -45,34 +47,59 @@ await runCommand(async (lifecycle) => {
   )
   // Two deploys from one clone would share the package's folder, and the upload's.
   mkdirSync(join(home, '.data'), { recursive: true })
-  await withLock(join(home, '.data', 'deploy.lock'), () => deploy(flags, connection, files), 30 * 60_000)
+  if (existsSync(lockFile)) printStep('waiting for any other deploy from this clone')
+  await withLock(lockFile, () => deploy(flags, connection, files), 30 * 60_000)
 })
+
+function readArguments() {
+  // npm has a --yes and a --force of its own, which someone may have in their settings.
+  const lost = Object.keys(options).find(
+    (name) => !['yes', 'force'].includes(name) && process.env[`npm_config_${name.replaceAll('-', '_')}`],
+  )
+  if (lost)
+    throw new Refusal(`npm took --${lost} for itself. Put two dashes before the options: npm run deploy -- --${lost}`)
+
+  return parseArgs({ options, allowPositionals: true })
+}
 
 async function deploy(flags: Flags, connection: Connection, files: string): Promise<void> {
   const server = await inspectServer(connection)
   const version = { build: basename(currentBuildFolder()), number: quorumVersion(), ...readSourceCommit() }
-  if (!flags['dry-run']) rememberServer(connection.address)
 
   const given = { flags, connection, server, files, version }
   await (server.installed ? upgrade(given, server.installed) : goOnline(given))
+
+  if (!flags['dry-run']) rememberServer(connection.address)
 }
 
 async function goOnline({ flags, connection, server, files, version }: Deploy): Promise<void> {
-  addNamedFiles(files, flags)
-  const domain = flags.domain ?? (await connection.findDomain())
+  if (!process.stdin.isTTY && !flags.yes && !flags['dry-run'])
+    throw new Refusal('Without a terminal, setup can’t ask its questions. Answer them with flags, and add --yes.')
+
+  await addNamedFiles(files, flags)
+  const domain = flags.domain === undefined ? await connection.findDomain() : domainOrRefuse(flags.domain)
   await checkServer(server, domain)
 
   printStep(`${describeVersion(version)} goes online on ${connection.address.text}`)
-  if (server.hasBegunSetup)
-    printStep('an earlier deploy didn’t finish, so this one continues with the data that it uploaded')
-  const movesCommunity = !server.hasBegunSetup && !flags.backup && (await hasLaptopCommunity())
+  if (server.hasBegunSetup) printStep('an earlier deploy didn’t finish, so this one continues with that one’s data')
+  const movesCommunity = !server.hasBegunSetup && !flags.backup && announceMove(await readLaptopStage())
   if (flags['dry-run']) return printStep('this was a dry run: nothing is installed')
 
+  rememberServerIfNone(connection.address)
   await addPackage(files)
   if (movesCommunity) await addCommunity(files)
   await connection.uploadAndInstall(files, ['first', server.folder, version.build, domain, ...setupArgumentsOf(flags)])
 
   console.log('From now on, the laptop’s copy is only for trying things.')
+}
+
+/** Says whether the laptop's site moves along, and returns that. */
+function announceMove(stage: string | null): boolean {
+  if (stage === null) printStep('the laptop has no community to bring along')
+  else if (stage === 'sample') printStep('the laptop’s site is still the sample, so it stays behind')
+  else printStep('the laptop’s community moves along')
+
+  return stage !== null && stage !== 'sample'
 }
 
 async function upgrade({ flags, connection, server, files, version }: Deploy, installed: Version): Promise<void> {
@@ -82,7 +109,7 @@ async function upgrade({ flags, connection, server, files, version }: Deploy, in
       'the site is set up, so it keeps its settings and data. To change a setting, run on the server: sudo quorum setup',
     )
 
-  if (installed.build === version.build && server.isServing)
+  if (server.servingBuild === version.build)
     return printStep(`nothing is new: ${connection.address.text} runs ${describeVersion(installed)}`)
 
   if (!flags.force) refuseToGoBack(installed, version)
@@ -91,6 +118,7 @@ async function upgrade({ flags, connection, server, files, version }: Deploy, in
   printStep(`${describeVersion(version)} replaces ${describeVersion(installed)} on ${connection.address.text}`)
   if (flags['dry-run']) return printStep('this was a dry run: nothing is installed')
 
+  rememberServerIfNone(connection.address)
   await addPackage(files)
   await connection.uploadAndInstall(files, ['upgrade', server.folder, version.build, installed.build])
 

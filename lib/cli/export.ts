@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { formatCliCommand, home, root, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
@@ -12,9 +12,9 @@ import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from
 await runCommand(async (lifecycle) => {
   const [name, ...more] = parseArgs({ allowPositionals: true }).positionals
   if (!name || more.length > 0)
-    throw new Refusal(`Name one folder, new or empty: ${formatCliCommand('export', '../our-community')}`)
+    throw new Refusal(`Name one folder, new or empty: ${formatCliCommand('export', '/tmp/our-community')}`)
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
-  const folder = resolve((home === root && process.env.INIT_CWD) || typedPath('.'), name)
+  const folder = typedPath(name, home === root ? process.env.INIT_CWD : undefined)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle, { translates: true })

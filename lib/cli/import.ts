@@ -1,4 +1,4 @@
-import { basename, resolve } from 'node:path'
+import { basename } from 'node:path'
 import { parseArgs } from 'node:util'
 import { formatCliCommand, home, root, typedPath } from '#lib/cli/command/data-folder'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
@@ -38,9 +38,7 @@ await runCommand(async (lifecycle) => {
   try {
     const options = importOptionsFromArguments(values)
     // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
-    const source = valueOrThrow(
-      await openPath(resolve((home === root && process.env.INIT_CWD) || typedPath('.'), path)),
-    )
+    const source = valueOrThrow(await openPath(typedPath(path, home === root ? process.env.INIT_CWD : undefined)))
     const usesSite =
       !options.dryRun || options.consent !== undefined || values.event !== undefined || values.compare === true
     const report = valueOrThrow(

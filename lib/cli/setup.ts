@@ -1,4 +1,5 @@
 import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { checkMailServer } from '#lib/cli/checks/connections'
 import { checkDomainRecord, newResolver } from '#lib/cli/checks/dns'
 import { type Finding, fine, printFindings, problem } from '#lib/cli/checks/finding'
@@ -15,6 +16,7 @@ import {
   askInTerminal,
   type Flags,
   isDeploy,
+  nothingChanged,
   readFlags,
   type Settings,
 } from '#lib/cli/setup/questions'
@@ -22,6 +24,7 @@ import { usualCausesOfNoAnswer, waitUntilReachable } from '#lib/cli/setup/reach'
 import {
   aptSteps,
   installSteps,
+  makeSignInLink,
   organizerSteps,
   refuseToLeaveDataBehind,
   requireUsableFolderAndUnit,
@@ -64,15 +67,22 @@ await runCommand(async () => {
   if (flags['dry-run']) return
 
   if (!flags.yes && !/^y/i.test(await ask('Go ahead? (yes or no)', 'no')))
-    throw new Refusal('Nothing was changed. To go ahead without questions, add --yes.')
+    throw new Refusal(isDeploy ? nothingChanged : `${nothingChanged} To go ahead without questions, add --yes.`)
 
   for (const step of steps) await runStep(step)
 
-  printWhatIsLeft(answers)
-  await reportWhetherReachable(answers)
-  if (isDeploy) await printAddressAndLink(answers)
+  // A deploy ends with the link, so it is made here and printed last.
+  const link = isDeploy ? makeSignInLink(answers.settings) : null
 
+  printWhatIsLeft(answers)
+  // Before the wait, which people interrupt. From here on, a deploy upgrades the site.
   rmSync(unfinishedDeployFolder, { recursive: true, force: true })
+  await reportWhetherReachable(answers)
+
+  if (link)
+    console.log(
+      `\nYour site is at ${answers.env.siteUrl}\nThis link signs you in, once, within ten minutes:\n\n${link}\n`,
+    )
 })
 
 /** This command with its arguments. Without `--backup` or `--env-file`, a second run would start an empty site. */
@@ -107,13 +117,21 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
   })
   const env = readEnvOrThrow(null, settings)
 
-  const backup = flags.backup ?? (isFirstRun && !isDeploy ? await ask('A backup to start from (optional)', '') : '')
+  const backup =
+    flags.backup ??
+    findUploadedBackup() ??
+    (isFirstRun && !isDeploy ? await ask('A backup to start from (optional)', '') : '')
   if (!backup) refuseToLeaveDataBehind(settings)
 
   if (flags['own-proxy']) settings.SETUP_PROXY = 'own'
   const ownProxy = settings.SETUP_PROXY === 'own' || (await hasOtherProxy())
 
   return { flags, settings, env, backup, ownProxy, savedPort: Number(saved.PORT || 3000) }
+}
+
+/** The backup of a first deploy. It also counts if someone finishes that deploy by hand. */
+function findUploadedBackup(): string | undefined {
+  return [join(unfinishedDeployFolder, 'community.backup.gz')].find(existsSync)
 }
 
 function domainOf({ siteUrl }: Env): string {
@@ -152,7 +170,7 @@ async function checkServer({ env, savedPort, ownProxy }: Answers): Promise<void>
   // A missing record doesn't stop the setup: Caddy keeps asking for the certificate until the record is there.
   await printFindings({ Domain: checkDomainRecord(newResolver(), domainOf(env)) })
 
-  if (hasProblem) throw new Refusal(`Nothing was changed. Fix the problem above, and ${runAgain()}`)
+  if (hasProblem) throw new Refusal(`${nothingChanged} Fix the problem above, and ${runAgain()}`)
 }
 
 function printPlan({ siteUrl }: Env, steps: SetupStep[]): void {
@@ -172,16 +190,21 @@ async function runStep({ description, run }: SetupStep): Promise<void> {
   })
 }
 
+function newLinkCommandOf({ organizerEmail }: Env): string {
+  return formatCliCommand('organizer', quoted(organizerEmail ?? ''), { account: 'quorum' })
+}
+
 function printWhatIsLeft({ env, backup, ownProxy }: Answers): void {
   if (ownProxy) {
     const nginx = proxyTextOf('nginx.conf', domainOf(env), env.port)
     console.log(`First, let your proxy pass ${domainOf(env)} to 127.0.0.1:${env.port}. For nginx:\n${nginx}`)
   }
 
-  if (backup && !isDeploy)
+  if (backup && backup !== findUploadedBackup())
     console.log(`Delete ${typedPath(backup)} now: it has people’s data, and the site has its own backup.`)
 
   console.log(`Keep a copy of ${settingsFile} in a safe place.`)
+  if (isDeploy) console.log(`For a new link to sign in: ${newLinkCommandOf(env)}`)
   console.log(`To check the site: ${formatCliCommand('doctor', '', { account: 'quorum' })}\n`)
 }
 
@@ -193,18 +216,10 @@ async function reportWhetherReachable({ env, ownProxy }: Answers): Promise<void>
   await printFindings({ 'Public address': finding })
   if (finding.status === 'fine') return
 
-  const newLink = formatCliCommand('organizer', quoted(env.organizerEmail ?? ''), { account: 'quorum' })
   console.log(`\n${usualCausesOfNoAnswer(domainOf(env))}`)
-  console.log(`The site keeps running. Once it opens, get a new link to sign in: ${newLink}`)
+  console.log(`The site keeps running. Once it opens, get a new link to sign in: ${newLinkCommandOf(env)}`)
 
   if (finding.status === 'problem' && !ownProxy && !isDeploy) process.exitCode = 1
-}
-
-/** A deploy ends with these. The link works for ten minutes, and an earlier run's may have been lost with its connection. */
-async function printAddressAndLink({ env, settings }: Answers): Promise<void> {
-  for (const step of organizerSteps(settings, true)) await runStep(step)
-
-  console.log(`Your site is at ${env.siteUrl}`)
 }
 
 /** Adds the settings of the environment and of --env-file to the saved ones. A saved secret always stays. */

@@ -36,7 +36,6 @@ test(
   'a community goes online with one command, and is upgraded with the same, also on bad days',
   async () => {
     const { laptop: site, event } = await aLaptopSite()
-    await site.rows(`UPDATE "Site" SET "stage" = 'ready'`)
     const server = await Debian.create('fresh')
     const laptop = await Laptop.create(server)
     const deploy = (command: string, typed?: Typed): Promise<Finished> => laptop.run(command, typed, site.folder)
@@ -52,17 +51,18 @@ test(
     expect(await deploy(firstDeploy)).toMatchObject(failure(/ssh can’t sign in to root@meet.example.org/))
     await server.must('systemctl start ssh')
     expect(await deploy('npm run deploy -- root@meet.example.org --dry-run')).toMatchObject(
-      success(/Debian.*moves along.*dry run/s),
+      success(/Debian.*still the sample, so it stays behind.*dry run/s),
     )
     expect(await server.must('ls -A /root /var/lib; command -v npm caddy || true')).not.toMatch(/quorum|npm|caddy/)
 
     // The mail server refuses the password. Files and answers stay text, and the backup stays private.
+    await site.rows(`UPDATE "Site" SET "stage" = 'ready'`)
     server.write('/opt/smtp/refuses', '')
     writeFileSync(join(laptop.clone, '.data/my password'), smtpPassword)
     const flags = `--smtp 127.0.0.1:2525 --smtp-user="-o'x \\$(reboot)" --smtp-password-file '.data/my password' --from hello@example.org --organizer olga@example.org --yes`
     const withFlags = `npm run deploy -- root@meet.example.org ${flags}`
     expect(await deploy(withFlags)).toMatchObject(
-      failure(/Problem +Mail server.*Wrong password.*run the same command again/s),
+      failure(/moves along.*Problem +Mail server.*Wrong password.*run the same command again/s),
     )
     expect(await server.runAsYou('cat /var/lib/quorum-deploy/unfinished/community.backup.gz')).toMatchObject(
       failure(/Permission denied/),
@@ -92,7 +92,7 @@ test(
     ])
     expect(online).toMatchObject(
       success(
-        /continues.*Browsers won’t trust it.*sign-in\/link.*Your site is at https:..meet.example.org\s+From now on, the laptop’s copy/s,
+        /continues.*Browsers won’t trust it.*Your site is at https:..meet.example.org.*sign-in\/link\S+\s+From now on, the laptop’s copy/s,
       ),
     )
     expect(online.output).not.toContain(smtpPassword)
@@ -116,6 +116,9 @@ test(
     expect(
       await server.runAsYou('cd /tmp; sudo quorum backup here; sudo stat -c %U here /usr/local/bin/quorum'),
     ).toMatchObject(success(/\nquorum\nroot\n$/))
+    expect(await server.run('cd /root && sudo quorum import people.csv')).toMatchObject(
+      failure(/may not use \/root\/people.csv. Use a path in \/tmp/),
+    )
     expect(await server.runAsYou('sudo quorum organizer')).toMatchObject(
       failure(/: sudo quorum organizer you@example.org/),
     )
@@ -142,11 +145,14 @@ test(
     expect(server.read('/var/lib/quorum/ran-as')).toMatch(/^(quorum\n)+$/)
     await server.must('mv /opt/node/bin/real /opt/node/bin/node')
     const builds = await buildsOn(server)
-    expect(builds).toEqual(Array(3).fill(expect.not.stringMatching(`${firstBuild}`)))
+    expect(builds).toEqual(Array(3).fill(builds[0]))
+    expect(builds[0]).not.toBe(firstBuild)
 
     // A broken package is put back, so a reboot starts the old one.
     await laptop.commitLine('lib/http/server/server.ts', "throw new Error('Broken on purpose')")
-    expect(await deploy(nextDeploy)).toMatchObject(failure(/Broken on purpose.*The old version is installed again/s))
+    expect(await deploy(nextDeploy)).toMatchObject(
+      failure(/Broken on purpose.*The old version is installed, and serves/s),
+    )
     await server.shutDown()
     await server.boot()
     await expect.poll(going, patiently).toBe(1)
@@ -184,12 +190,19 @@ test(
     await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
     const settings = server.read('/etc/quorum.env')
 
+    // Another deploy has the lock, until this one says that it waits.
+    await server.must(
+      'mkdir /var/lib/quorum-deploy && systemd-run --quiet --unit=other flock /var/lib/quorum-deploy/lock sleep infinity',
+    )
     const upgraded = await laptop.run('npm run deploy -- meetup', [
       ['s password:', 'secret'],
       ['[sudo] password', 'secret'],
+      ['Another deploy is running', () => void server.run('systemctl stop other')],
     ])
 
-    expect(upgraded).toMatchObject(success(new RegExp(`replaces version ${release.name} .* is running`, 's')))
+    expect(upgraded).toMatchObject(
+      success(new RegExp(`replaces version ${release.name} .*Waiting for it.* is running`, 's')),
+    )
     expect(upgraded.output.match(/password/g)).toHaveLength(2)
     expect(upgraded.output).toMatch(/package.tgz +100%/)
     expect(server.read('/etc/quorum.env')).toBe(settings)

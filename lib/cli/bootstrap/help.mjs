@@ -97,9 +97,10 @@ const helpByCommand = {
 /** @type {Help} */
 const deployHelp = {
   does: 'Put the site online on a Debian or Ubuntu server, over ssh. Run it again to upgrade. Files are this computer’s.',
-  takes: '[USER@HOST[:PORT]]',
+  takes: '-- [USER@HOST[:PORT]]',
   options: [
-    ...(helpByCommand.setup?.options ?? []),
+    ...(helpByCommand.setup?.options ?? []).filter(([usage]) => usage !== '--dry-run'),
+    ['--dry-run', 'check the server and say what would go there, and change nothing'],
     ['--force', 'upgrade even if the server has a newer or another commit'],
   ],
 }

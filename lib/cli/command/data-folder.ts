@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { accessSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { type CommandOptions, callFor, commandLineOf } from '../bootstrap/command-line.mjs'
+import { Refusal } from './refusal.ts'
 
 /** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../../..')
@@ -20,9 +21,23 @@ export function formatCliCommand(command: string, args = '', options: Omit<Comma
   return commandLineOf({ home, call: inContainer ? 'quorum' : callOutsideContainer }, command, { args, ...options })
 }
 
-/** The full path of a file that an operator named. The command `quorum` changes the folder before we start. */
-export function typedPath(path: string): string {
-  return resolve(process.env.QUORUM_TYPED_IN || home, path)
+/** The full path of a file that an operator named. The command `quorum` changes the folder and the account before we start. */
+export function typedPath(path: string, base: string = home): string {
+  const { QUORUM_TYPED_IN: typedIn } = process.env
+  const fullPath = resolve(typedIn || base, path)
+  if (typedIn && isInClosedFolder(fullPath))
+    throw new Refusal(`sudo quorum runs as the site’s account, which may not use ${fullPath}. Use a path in /tmp.`)
+
+  return fullPath
+}
+
+function isInClosedFolder(path: string): boolean {
+  try {
+    accessSync(path)
+    return false
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES'
+  }
 }
 
 /** The folder for persistent data. Local and production mode have separate ones, and `QUORUM_DATA` overrides both. */

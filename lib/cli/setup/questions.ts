@@ -10,8 +10,11 @@ import { Refusal } from '#lib/cli/command/refusal'
 import type { SendingSite } from '#lib/mail/rules-smtp-options'
 import { decodeFile } from '../bootstrap/env-file.mjs'
 
-/** Whether `npm run deploy` runs this setup. The variable holds the domain to suggest, if the server's name is one. */
+/** Whether `npm run deploy` runs this setup. */
 export const isDeploy: boolean = process.env.QUORUM_DEPLOY !== undefined
+
+/** A deploy has installed the package by then. */
+export const nothingChanged: string = isDeploy ? 'The site is not set up yet.' : 'Nothing was changed.'
 
 export type Settings = Record<string, string>
 
@@ -49,7 +52,7 @@ export const askInTerminal: Ask = async (question, suggestion, { secret } = {}) 
     const answer = await terminal.question(prompt, isDeploy ? { signal: AbortSignal.timeout(answerTimeoutMs) } : {})
     return (secret ? answer : answer.trim()) || suggestion
   } catch {
-    throw new Refusal('Nothing was changed.')
+    throw new Refusal(nothingChanged)
   } finally {
     terminal.close()
     if (secret) process.stdout.write('\n')
@@ -101,8 +104,13 @@ export async function askForSettings(
 
 async function askForDomain(flags: Flags, known: URL | null, ask: Ask): Promise<string> {
   const typed =
-    flags.domain ?? (await ask('Domain, such as meet.example.org', known?.host ?? process.env.QUORUM_DEPLOY ?? ''))
+    flags.domain ??
+    (await ask('Domain, such as meet.example.org', known?.host ?? process.env.QUORUM_DEPLOY_DOMAIN ?? ''))
 
+  return domainOrRefuse(typed)
+}
+
+export function domainOrRefuse(typed: string): string {
   const domain = parseDomain(typed)
   if (!domain) throw new Refusal('Name the domain, without a port or a path: --domain meet.example.org')
 
@@ -129,7 +137,7 @@ async function askForWorkingMailUrl(
   const finding = await tryUrl(url)
   if (finding?.status !== 'problem') return url
 
-  console.log(`${finding.text}\nCorrect it, or press Ctrl-C to stop. Nothing was changed.`)
+  console.log(`${finding.text}\nCorrect it, or press Ctrl-C to stop. ${nothingChanged}`)
 
   return askForWorkingMailUrl({}, new URL(url), ask, tryUrl)
 }

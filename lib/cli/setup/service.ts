@@ -30,6 +30,7 @@ import {
 const writableFolder = isClone ? home : join(home, '.data')
 const ownedBySite = ['-o', 'quorum', '-g', 'quorum']
 const startTimeoutMs = 15 * 60_000
+const organizerMarker = join(serviceDataFolder, 'organizer-made-by-setup')
 
 /** Throws a Refusal if the service couldn't use this folder, or if the unit belongs to another site. */
 export function requireUsableFolderAndUnit(): void {
@@ -167,14 +168,22 @@ export function refuseToLeaveDataBehind({ DATABASE_URL }: Settings): void {
 /** No step if an earlier run made this organizer, who may have stepped down since, unless --organizer names them again. */
 export function organizerSteps(settings: Settings, isNamed: boolean): SetupStep[] {
   const { ORGANIZER_EMAIL: email = '' } = settings
-  const marker = join(serviceDataFolder, 'organizer-made-by-setup')
   const isManualSite = !(readIfExists(unitFile) || setupMarker).startsWith(setupMarker)
-  if (!isNamed && (isManualSite || readIfExists(marker) === email)) return []
+  if (!isNamed && (isManualSite || readIfExists(organizerMarker) === email)) return []
   const run = async () => {
     await runAsSite(settings, 'organizer', email)
-    replaceFile(marker, email)
+    replaceFile(organizerMarker, email)
   }
   return [{ description: `Make ${email} an organizer, and print a link that signs in`, run }]
+}
+
+/** Makes the organizer as `organizerSteps` does, but returns the link instead of printing it. */
+export function makeSignInLink(settings: Settings): string {
+  const { ORGANIZER_EMAIL: email = '' } = settings
+  const output = runAsSiteToItsEnd(settings, 'organizer', email)
+  replaceFile(organizerMarker, email)
+
+  return /^https?:\S+$/m.exec(output)?.[0] ?? output
 }
 
 export async function restartSite(env: Env): Promise<void> {

@@ -36,3 +36,8 @@ export function chooseServer([named, second]: string[]): Address {
 export function rememberServer({ text }: Address): void {
   writeFileSync(rememberedFile, `${text}\n`)
 }
+
+/** For a deploy that may yet fail: a server that has worked stays until another one has. */
+export function rememberServerIfNone(address: Address): void {
+  if (!readIfExists(rememberedFile)) rememberServer(address)
+}

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
 import { closeSync, openSync, readdirSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
@@ -10,10 +10,15 @@ import { parseDomain } from '#lib/cli/setup/questions'
 import { quoted } from '../bootstrap/command-line.mjs'
 import type { Address } from './address.ts'
 
-const scripts = ['ssh/install.sh', 'ssh/upgrade.sh', 'deploy/quorum.sh'].map((path) => join(root, 'lib/cli', path))
+const scripts = ['ssh/install.sh', 'ssh/replace-package.sh', 'deploy/quorum.sh'].map((path) =>
+  join(root, 'lib/cli', path),
+)
 
-/** In the account's home. Each clone has its own, so that its next deploy clears what a lost connection left. */
-const uploadFolder = `.quorum-upload-${createHash('sha256').update(`${hostname()} ${home}`).digest('hex').slice(0, 8)}`
+/** In the account's home. Each clone has its own prefix, so that its next deploy clears what a lost connection left. */
+const uploadPrefix = `.quorum-upload-${createHash('sha256').update(`${hostname()} ${home}`).digest('hex').slice(0, 8)}`
+
+/** A script behind a lost connection removes its folder when it ends, which may be during the next deploy. */
+const uploadFolder = `${uploadPrefix}-${randomBytes(4).toString('hex')}`
 
 /** ssh exits with 255 for its own errors, and sudo with 1. install.sh uses neither. */
 const exitCodes = { noProgram: 127, noConnection: 255, noSudo: 1 }
@@ -76,17 +81,17 @@ export class Connection {
       throw new Refusal(
         `sudo refused ${this.address.text}, so nothing was changed. Deploy as root, or with an account that may use sudo.`,
       )
-    if (code !== 0) throw new Refusal('The deploy didn’t finish.')
+    if (code !== 0) throw new Refusal('The deploy stopped. When you’re ready, run the same command again.')
   }
 
   async #upload(files: string[]): Promise<void> {
     const { host } = this.address
     const target = `${host.includes(':') ? `[${host}]` : host}:${uploadFolder}/`
-    const onServer = (command: string) => this.#ssh(['-T'], [command], { stdio: ['ignore', 'ignore', 'inherit'] })
+    const prepare = `sh -c 'rm -rf ${uploadPrefix}-* && mkdir -m 700 ${uploadFolder}'`
 
     printStep('uploading')
     this.#hasUploaded = true
-    const made = await onServer(`rm -rf ${uploadFolder} && mkdir -m 700 ${uploadFolder}`)
+    const made = await this.#ssh(['-T'], [prepare], { stdio: ['ignore', 'ignore', 'inherit'] })
     const copied =
       made.code === 0 ? await runChildProgram('scp', [...this.#options, '--', ...files, target], { show: true }) : made
     if (copied.code !== 0)

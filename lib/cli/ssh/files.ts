@@ -1,10 +1,11 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { dataFolder, root, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { type RunResult, runChildProgram } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
 import type { Flags } from '#lib/cli/setup/questions'
+import { verifyBackup } from '#lib/db/backup/restore'
 import { siteModeOf } from '#lib/env'
 import { npm } from '../bootstrap/npm.mjs'
 
@@ -13,7 +14,7 @@ import { npm } from '../bootstrap/npm.mjs'
 const backupName = 'community.backup.gz'
 
 /** Copies the laptop's files that flags of `setup` name. */
-export function addNamedFiles(folder: string, flags: Flags): void {
+export async function addNamedFiles(folder: string, flags: Flags): Promise<void> {
   const named = {
     [backupName]: flags.backup,
     'smtp-password': flags['smtp-password-file'],
@@ -22,10 +23,13 @@ export function addNamedFiles(folder: string, flags: Flags): void {
 
   for (const [name, path] of Object.entries(named)) {
     if (path === undefined) continue
-    if (!existsSync(typedPath(path))) throw new Refusal(`There is no file ${typedPath(path)} on this computer.`)
+    if (!statSync(typedPath(path), { throwIfNoEntry: false })?.isFile())
+      throw new Refusal(`There is no file ${typedPath(path)} on this computer.`)
 
     copyFileSync(typedPath(path), join(folder, name))
   }
+
+  if (flags.backup) await verifyBackup(typedPath(flags.backup))
 }
 
 export async function addPackage(folder: string): Promise<void> {
@@ -37,24 +41,13 @@ export async function addPackage(folder: string): Promise<void> {
   })
 }
 
-/** Says whether the laptop's site moves along, and returns that. */
-export async function hasLaptopCommunity(): Promise<boolean> {
-  const hasSite = process.env.DATABASE_URL || existsSync(join(laptopData(), 'postgres'))
-  const rows = hasSite
-    ? await runOnLaptopSite('db', 'SELECT "stage" FROM "Site" WHERE EXISTS (SELECT FROM "Person")')
-    : ''
-  const { stage } = JSON.parse(/^\{"stage".*/m.exec(rows)?.[0] ?? '{}') as { stage?: string }
+/** The stage of the laptop's site, such as `sample`. Null if there is no site, or it has no people. */
+export async function readLaptopStage(): Promise<string | null> {
+  if (!process.env.DATABASE_URL && !existsSync(join(laptopData(), 'postgres'))) return null
 
-  if (stage === 'sample')
-    printStep('the laptop’s site is still the sample, so it stays behind, and the server starts empty')
-  else
-    printStep(
-      stage
-        ? `the community in ${laptopData()} moves along`
-        : 'the laptop has no community, so the server starts empty',
-    )
-
-  return stage !== undefined && stage !== 'sample'
+  const output = await runOnLaptopSite('db', 'SELECT "stage" FROM "Site" WHERE EXISTS (SELECT FROM "Person")')
+  const [row] = /^\{"stage".*/m.exec(output) ?? []
+  return row ? (JSON.parse(row) as { stage: string }).stage : null
 }
 
 export function addCommunity(folder: string): Promise<void> {
@@ -82,6 +75,9 @@ async function keepOnlyFile(path: string, write: (folder: string) => Promise<unk
   mkdirSync(folder)
   await write(folder)
 
-  renameSync(join(folder, readdirSync(folder).find((name) => name.endsWith('gz')) ?? ''), path)
+  const name = readdirSync(folder).find((one) => one.endsWith('gz'))
+  if (!name) throw new Refusal(`No file was written for ${basename(path)}. Nothing was changed.`)
+
+  renameSync(join(folder, name), path)
   rmSync(folder, { recursive: true })
 }

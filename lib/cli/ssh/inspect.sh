@@ -28,10 +28,11 @@
   package=$state/before
   if [ ! -e $package ]; then
     package=$folder/node_modules/quorum/.next/package
-    if is_active quorum; then echo serving=yes; fi
+    if is_active quorum; then echo "answered=$(cat $state/answered 2>/dev/null)"; fi
   fi
 
-  if [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; then echo root=yes; fi
+  if [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; then echo mayBecomeRoot=yes; fi
+  if [ -e $state/unfinished ]; then echo hasBegun=yes; fi
   if [ -d /run/systemd/system ]; then echo systemd=yes; fi
   if [ -r /etc/os-release ]; then . /etc/os-release; fi
 

@@ -36,7 +36,7 @@ wait_for_other_deploys() {
 
 keep_tarball() {
   install -D -m 644 "$upload/package.tgz" "$folder/packages/$build.tgz" ||
-    refuse "The disk with $folder is full. Make room there, and run the same command again."
+    refuse "The package couldn’t be saved in $folder. If that disk is full, make room."
 }
 
 install_npm() {
@@ -49,26 +49,34 @@ install_npm() {
   # A new server often installs its updates right after its first boot.
   { apt-get update && apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=300 npm; } >$state/log 2>&1 </dev/null ||
     refuse "$(tail -n 5 $state/log)
-apt couldn’t install npm. Fix that, and run the same command again."
+apt couldn’t install npm."
 }
 
-# The folder `unfinished` marks a first deploy, and holds its backup. `setup` removes it at its end.
+# The folder `unfinished` marks a first deploy. `setup` restores the backup in it, and removes it at its end.
 keep_backup() {
   backup=$state/unfinished/community.backup.gz
   install -d -m 700 $state/unfinished
-  # From the unit on, `setup` may have restored the earlier upload.
-  if [ -e $unit ]; then return; fi
 
-  rm -f $backup
-  if [ ! -e "$upload/community.backup.gz" ]; then return; fi
+  if [ ! -e "$upload/community.backup.gz" ]; then
+    if [ -e $backup ]; then echo 'Continuing with the backup that an earlier deploy uploaded'; fi
+  elif cmp -s "$upload/community.backup.gz" $backup || ! has_community; then
+    install -m 600 "$upload/community.backup.gz" $backup
+  elif [ -e $unit ]; then
+    refuse 'The site has started already, and a deploy never replaces its data. Leave out --backup.
+To restore that backup afterward, see Backups in docs/operating.md.'
+  else echo 'This server has a community already. It stays, and the laptop’s is not used.'
+  fi
+}
 
-  if [ -e /var/lib/quorum/postgres ]; then echo 'This server has a community already. It stays, and the laptop’s is not used.'
-  else install -m 600 "$upload/community.backup.gz" $backup
+# A database beside the unit may be the empty one of a restore that failed.
+has_community() {
+  if [ ! -e $unit ]; then [ -e /var/lib/quorum/postgres ]
+  else [ -e /var/lib/quorum/restored-by-setup ] || systemctl is-enabled --quiet quorum
   fi
 }
 
 first() {
-  export QUORUM_DEPLOY="$1"
+  export QUORUM_DEPLOY=yes QUORUM_DEPLOY_DOMAIN="$1"
   shift
   if [ -e $unit ] && [ ! -e $state/unfinished ]; then
     refuse 'Another deploy has just put a site online here. Nothing was changed. Run the same command again to upgrade it.'
@@ -78,9 +86,8 @@ first() {
   install_npm
   keep_tarball
   echo "Installing Quorum into $folder"
-  sh "$upload/upgrade.sh" install "$folder" "$build"
+  sh "$upload/replace-package.sh" install "$folder" "$build"
 
-  if [ -e $backup ]; then set -- "$@" --backup=$backup; fi
   if [ -e "$upload/smtp-password" ]; then set -- "$@" --smtp-password-file="$upload/smtp-password"; fi
   if [ -e "$upload/settings.env" ]; then set -- "$@" --env-file="$upload/settings.env"; fi
   # setup installs with its own Node's npm, which doesn't read this system's settings.
@@ -88,6 +95,7 @@ first() {
   export npm_config_registry
   cd "$folder"
   node -- node_modules/.bin/quorum setup "$@"
+  echo "$build" >$state/answered
 }
 
 # As in `setup`, another program of this name stays.
@@ -115,17 +123,19 @@ upgrade() {
 
   keep_tarball
   install_command
-  cp "$upload/upgrade.sh" $state/upgrade.sh
-  rm -f $state/succeeded
+  cp "$upload/replace-package.sh" $state/replace-package.sh
+  rm -f $state/answered
   install -m 600 /dev/null $state/log
 
-  # A unit of its own goes on if the connection is lost.
+  # A unit of its own goes on if the connection is lost. /etc/environment may name a proxy for npm.
   systemd-run --quiet --collect --unit=quorum-upgrade --property=StandardOutput=append:$state/log \
-    sh $state/upgrade.sh upgrade "$folder" "$build"
-  trap 'refuse "The upgrade goes on without you. Run the same command again to see how it ended."' INT
-  while is_upgrading; do sleep 1; done 9>&- &
+    --property=EnvironmentFile=-/etc/environment \
+    sh $state/replace-package.sh upgrade "$folder" "$build"
+  trap 'refuse "The upgrade goes on without you. Run the same command again to make sure that it worked."' INT
+  # The last second lets tail read the last lines.
+  { while is_upgrading; do sleep 1; done; sleep 1; } 9>&- &
   tail --pid=$! -n +1 -f $state/log
-  [ -e $state/succeeded ]
+  grep -qsx "$build" $state/answered
 }
 
 wait_for_other_deploys

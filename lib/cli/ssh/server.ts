@@ -16,8 +16,8 @@ export type Server = {
   folder: string
   /** The version of a site that is set up. Null until a first deploy has finished. */
   installed: Version | null
-  /** Whether that version runs, and no upgrade of it was cut short. */
-  isServing: boolean
+  /** The installed build, if it runs and a deploy has seen it answer. */
+  servingBuild: string | null
   /** Whether an unfinished first deploy got far enough that its data may be restored. */
   hasBegunSetup: boolean
 }
@@ -41,10 +41,11 @@ export async function inspectServer(connection: Connection): Promise<Server> {
 
   const otherWay = otherWays(folder)[way]
   if (otherWay) throw new Refusal(`Nothing was changed: ${text} ${otherWay}`)
-  if (!facts.root) throw new Refusal(`${text} isn’t root, and the server has no sudo. Deploy as root.`)
+  if (!facts.mayBecomeRoot) throw new Refusal(`${text} isn’t root, and the server has no sudo. Deploy as root.`)
 
   const installed = way === 'package' ? installedVersionOf(facts) : null
-  return { facts, folder, installed, isServing: Boolean(facts.serving), hasBegunSetup: way === 'unfinished' }
+  const servingBuild = installed && installed.build === facts.answered ? installed.build : null
+  return { facts, folder, installed, servingBuild, hasBegunSetup: way === 'unfinished' }
 }
 
 function installedVersionOf({ metadata, manifest, folder }: Facts): Version {
@@ -61,7 +62,7 @@ function installedVersionOf({ metadata, manifest, folder }: Facts): Version {
 export async function checkServer({ facts, folder, installed }: Server, domain = ''): Promise<void> {
   const bytesOf = (name: string) => Number(facts[name]) * 1024
   // A new server also gets npm, Node, PostgreSQL and Caddy.
-  const neededBytes = facts.metadata ? 1e9 : 3e9
+  const neededBytes = facts.metadata || facts.hasBegun ? 1e9 : 3e9
 
   const hasProblem = await printFindings({
     ...(!installed && {
@@ -71,7 +72,11 @@ export async function checkServer({ facts, folder, installed }: Server, domain =
     Disk: judgeFreeSpace(folder, bytesOf('free'), neededBytes),
     'Disk for data': judgeFreeSpace('/var/lib', bytesOf('freeForData'), 1e9),
   })
-  if (domain) await printFindings({ Domain: checkDomainRecord(newResolver(), domain, facts.addresses?.split(' ')) })
+  if (
+    domain &&
+    (await printFindings({ Domain: checkDomainRecord(newResolver(), domain, facts.addresses?.split(' ')) }))
+  )
+    console.log('That record can wait: the site opens once it is right.')
 
   if (hasProblem) throw new Refusal('Nothing was changed. Fix the problem above, and run the same command again.')
 }

@@ -1,5 +1,15 @@
 import { execFile, execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, delimiter, join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
@@ -20,7 +30,7 @@ const read = (name: string) => (existsSync(fileOf(name)) ? readFileSync(fileOf(n
 const ssh = `#!/bin/sh
 printf '%s\\n' "$*" >> "$FOLDER/calls"
 for last; do :; done
-case "$*" in *' -O exit '*) exit ;; *' -G '*) echo 'hostname meet.example.org'; exit ;; esac
+case "$*" in *' -O exit '*) exit ;; *' -G '*) echo 'hostname 192.0.2.1'; exit ;; esac
 if [ "$last" = sh ]; then cat "$FOLDER/facts"; exit \${INSPECT_STATUS:-0}; fi
 if [ -n "$INSTALL_STATUS" ]; then case "$last" in *install.sh*) exit $INSTALL_STATUS ;; esac; fi
 cd "$FOLDER/server" && exec sh -c "$last"`
@@ -50,7 +60,7 @@ const newServer = {
   ...{
     way: 'new',
     folder: '/srv/quorum',
-    root: 'yes',
+    mayBecomeRoot: 'yes',
     systemd: 'yes',
     system: 'debian',
     release: '12',
@@ -61,7 +71,7 @@ const newServer = {
 
 function serverWith(version: string, metadata: object) {
   const packed = JSON.stringify({ build: '.next/builds/0123456789abcdef', ...metadata })
-  return { ...newServer, way: 'package', serving: 'yes', metadata: packed, manifest: JSON.stringify({ version }) }
+  return { ...newServer, way: 'package', answered: build, metadata: packed, manifest: JSON.stringify({ version }) }
 }
 
 function deploy(args: string[], facts: object = newServer, settings = {}): Promise<{ code: number; output: string }> {
@@ -85,30 +95,24 @@ function deploy(args: string[], facts: object = newServer, settings = {}): Promi
 
 const failure = (output: RegExp) => ({ code: 1, output: expect.stringMatching(output) })
 const success = (output: RegExp) => ({ code: 0, output: expect.stringMatching(output) })
+const [aBackup = ''] = globSync('tests/fixtures/releases/*.backup.gz')
 const build = basename(currentBuildFolder())
 
 // An address has no domain to look up, so these tests ask no name server.
-const first = ['root@192.0.2.1', '--domain=']
+const first = ['root@192.0.2.1', '--yes']
 
 it('uploads the files that flags name, and passes the other flags as text', async () => {
   writeFileSync(fileOf('my "password"'), 'hunter2')
-  writeFileSync(fileOf('old.gz'), '')
+  copyFileSync(aBackup, fileOf('old.gz'))
   const user = `-o'x "y" $(touch run) ; *`
-  const flags = [`--smtp-user=${user}`, '--smtp-password-file', 'my "password"', '--backup', 'old.gz', '--yes']
+  const flags = [`--smtp-user=${user}`, '--smtp-password-file', 'my "password"', '--backup', 'old.gz']
 
   expect(await deploy([...first, ...flags])).toMatchObject(success(/goes online.*only for trying things/s))
 
-  expect(read('arguments').split('\n')).toEqual([
-    'first',
-    '/srv/quorum',
-    build,
-    '',
-    '--domain=',
-    `--smtp-user=${user}`,
-    '--yes',
-    '',
-  ])
-  expect(read('uploaded')).toBe('community.backup.gz\ninstall.sh\npackage.tgz\nquorum.sh\nsmtp-password\nupgrade.sh\n')
+  expect(read('arguments').split('\n')).toEqual(['first', '/srv/quorum', build, '', '--yes', `--smtp-user=${user}`, ''])
+  expect(read('uploaded')).toBe(
+    'community.backup.gz\ninstall.sh\npackage.tgz\nquorum.sh\nreplace-package.sh\nsmtp-password\n',
+  )
   expect(read('calls')).not.toContain('hunter2')
   expect(read('calls').match(/sudo/g)).toHaveLength(1)
   expect(read('calls')).toMatch(/ -O exit -- 192.0.2.1\n$/)
@@ -117,13 +121,13 @@ it('uploads the files that flags name, and passes the other flags as text', asyn
 it('remembers the server, and never sends data or the flags of setup to a site that is set up', async () => {
   writeFileSync(fileOf('old.gz'), '')
   expect(await deploy([])).toMatchObject(failure(/Name one server/))
-  await deploy(['you@192.0.2.1:2222', '--domain='])
+  await deploy(['you@192.0.2.1:2222', '--yes'])
 
   const upgraded = await deploy(['--backup', 'old.gz', '--smtp', 'x'], serverWith('0.8.0', {}))
 
   expect(upgraded).toMatchObject(success(/keeps its settings and data.*replaces version 0.8.0 on you@192.0.2.1:2222/s))
   expect(read('arguments')).toBe(`upgrade\n/srv/quorum\n${build}\n0123456789abcdef\n`)
-  expect(read('uploaded')).toBe('install.sh\npackage.tgz\nquorum.sh\nupgrade.sh\n')
+  expect(read('uploaded')).toBe('install.sh\npackage.tgz\nquorum.sh\nreplace-package.sh\n')
   expect(read('calls')).toContain('-o User=you -o Port=2222')
 })
 
@@ -136,14 +140,14 @@ it.each([
     /This is Ubuntu 22.04. Use Debian/,
   ],
   ['another system', { system: 'fedora', release: '44' }, /Problem +System/],
-  ['no sudo', { root: '' }, /has no sudo/],
+  ['no sudo', { mayBecomeRoot: '' }, /has no sudo/],
   ['a clone', { way: 'clone' }, /Nothing was changed.*git pull && systemctl reload quorum/],
   ['a container', { way: 'container' }, /Nothing was changed.*docker compose up/],
   ['a newer version', serverWith('99.0.0', {}), /runs version 99.0.0.*--force/s],
   ['a full disk before an upgrade', { ...serverWith('0.8.0', {}), free: 1 }, /Make room for 1.0 GB/],
 ])('uploads nothing to a server with %s', async (_, facts, message) => {
   expect(await deploy(first, { ...newServer, ...facts })).toMatchObject(failure(message))
-  expect(readdirSync(fileOf('server'))).toEqual([])
+  expect(read('uploaded')).toBe('')
 })
 
 it.each([
@@ -152,11 +156,31 @@ it.each([
   ['nothing new', [], serverWith(quorumVersion(), { build: `.next/builds/${build}` }), /nothing is new/],
 ])('uploads nothing in %s', async (_, flags, facts, message) => {
   expect(await deploy([...first, ...flags], facts)).toMatchObject(success(message))
-  expect(readdirSync(fileOf('server'))).toEqual([])
+  expect(read('uploaded')).toBe('')
 })
 
-it('installs the same build again if it doesn’t serve', async () => {
-  const facts = { ...serverWith(quorumVersion(), { build: `.next/builds/${build}` }), serving: '' }
+it.each([
+  ['a flag that npm took', first, { npm_config_dry_run: 'true' }, /npm took --dry-run for itself/],
+  ['no terminal', ['root@192.0.2.1'], {}, /Without a terminal/],
+  ['a wrong domain', [...first, '--domain', 'a b'], {}, /Name the domain/],
+  ['a folder for a file', [...first, '--backup', 'server'], {}, /There is no file .*server/],
+  ['a file that is no backup', [...first, '--backup', 'facts'], {}, /facts/],
+])('refuses %s before the long steps', async (_, args, settings, message) => {
+  const result = await deploy(args, newServer, settings)
+
+  expect(result).toMatchObject(failure(message))
+  expect(result.output).not.toContain('packing')
+})
+
+it('keeps the server that worked until another one has', async () => {
+  await deploy(first)
+  await deploy(['you@192.0.2.2', '--yes'], newServer, { INSTALL_STATUS: '1' })
+
+  expect(await deploy(['--yes'])).toMatchObject(success(/goes online on root@192.0.2.1/))
+})
+
+it('installs the same build again if no deploy has seen it answer', async () => {
+  const facts = { ...serverWith(quorumVersion(), { build: `.next/builds/${build}` }), answered: 'another' }
 
   expect(await deploy(first, facts)).toMatchObject(success(/is running/))
 })
@@ -178,7 +202,7 @@ it.each([
   [{ UPLOAD_FAILS: 'yes' }, /The upload failed/],
   [{ INSTALL_STATUS: '1' }, /sudo refused/],
   [{ INSTALL_STATUS: '255' }, /was lost. Run the same command again/],
-  [{ INSTALL_STATUS: '3' }, /didn’t finish/],
+  [{ INSTALL_STATUS: '3' }, /The deploy stopped/],
 ])('names the cause after %o', async (settings, message) => {
   const result = await deploy(first, newServer, settings)
 
@@ -202,7 +226,7 @@ it('reads an alias, an IPv6 address and a port', () => {
 })
 
 it('has scripts that sh can read', () => {
-  const scripts = ['ssh/inspect.sh', 'ssh/install.sh', 'ssh/upgrade.sh', 'deploy/quorum.sh']
+  const scripts = ['ssh/inspect.sh', 'ssh/install.sh', 'ssh/replace-package.sh', 'deploy/quorum.sh']
 
   for (const script of scripts) expect(() => execFileSync('sh', ['-n', `lib/cli/${script}`]), script).not.toThrow()
 })
