@@ -157,6 +157,8 @@ export type RenderedMail = {
   community?: string
   replyTo?: string
   headers?: Readonly<Record<string, string>>
+  /** Set by `sendQueuedMail` for a kind with the trait `to-imported-list`. */
+  isToImportedList?: boolean
 }
 
 /** Renders an email of each kind when it is sent. Returns null if it is out of date, so that it is not sent. */

@@ -23,6 +23,8 @@ type MailTrait =
    * tells them nothing new about the community, except what an organizer wrote to them.
    */
   | 'also-to-strangers'
+  /** It goes to a whole list that hasn't confirmed yet, so it uses the broadcast server, as emails to subscribers do. */
+  | 'to-imported-list'
 
 const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'sign-in': ['requested', 'never-resent', 'address-specific', 'discarded-after-local-mode'],
@@ -73,8 +75,8 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'offer-answered': ['also-to-strangers'],
   'offer-email': ['also-to-strangers'],
   'subscribe-request': ['requested', 'address-specific'],
-  'subscriber-asked': [],
-  'guest-asked': [],
+  'subscriber-asked': ['to-imported-list'],
+  'guest-asked': ['to-imported-list'],
   test: ['requested', 'discarded-after-local-mode', 'also-to-strangers'],
 }
 

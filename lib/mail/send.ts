@@ -47,9 +47,10 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     const rendered = mayGetIt ? await render(mail.payload, mail.recipient) : null
     if (!rendered) return await recordFinalMailStatus(mail, { dropped: true })
 
-    setting = mailServerFor(rendered).setting
+    const outgoing = { ...rendered, isToImportedList: hasMailTrait(mail.kind, 'to-imported-list') }
+    setting = mailServerFor(outgoing).setting
     await waitForSendSlot()
-    response = await deliverMail(mailId, mail.recipient, rendered)
+    response = await deliverMail(mailId, mail.recipient, outgoing)
   } catch (error) {
     const failure = inLanguage('en-US', () => toMailFailure(error, setting))
     const final = last || isPermanentFailure(error as DeliveryError)

@@ -15,10 +15,10 @@ const transports = {
 
 type Pool = keyof typeof transports
 
-/** Emails to subscribers, recognized by their List-Unsubscribe header, use the broadcast server if there is one. */
+/** Emails to subscribers, recognized by their List-Unsubscribe header, and to imported lists use the broadcast server if there is one. */
 export function mailServerFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
   const { mailUrl, mailBroadcastUrl } = env()
-  return mailBroadcastUrl && mail.headers?.['List-Unsubscribe']
+  return mailBroadcastUrl && (mail.headers?.['List-Unsubscribe'] || mail.isToImportedList)
     ? { url: mailBroadcastUrl, setting: 'MAIL_BROADCAST_URL', pool: 'broadcast' }
     : { url: mailUrl, setting: 'MAIL_URL', pool: 'main' }
 }

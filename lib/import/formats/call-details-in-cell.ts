@@ -1,11 +1,8 @@
 import type { PhrasingContent } from 'mdast'
-import { type CallFinding, passcodeWord, removeCallDetails } from '#lib/import/calls/remove-call-details-from-text'
+import { type CallFinding, removeCallDetails } from '#lib/import/calls/remove-call-details-from-text'
 import { nodesIn } from '#lib/import/markdown/syntax-tree-helpers'
 
 type LabeledText = { label: string; text: string; nodes: PhrasingContent[] }
-
-/** Matches a word that announces a passcode. */
-export const passcodeLabel = new RegExp(String.raw`${passcodeWord}(?!\p{sc=Latin})`, 'iu')
 
 /** The call details in a row's cell. Its label, words and links may show them only if they are read together. */
 export function callDetailsIn({ label, text, nodes }: LabeledText, { hasCall = false } = {}): CallFinding[] {

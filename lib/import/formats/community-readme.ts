@@ -11,7 +11,15 @@ import {
   trimSeparators,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { resourceKindOfHeading } from '#lib/import/markdown/link-to-resource'
-import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/parse-into-sections'
+import {
+  baseNameOf,
+  blocksIn,
+  type Document,
+  lineOf,
+  type Section,
+  textOf,
+} from '#lib/import/markdown/parse-into-sections'
+import { emptyPasscodeColumns } from '#lib/import/markdown/passcode-columns'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedText } from '#lib/import/planned-item-types'
 import { type DateLine, dateAfterBoldLabelOf, dateInBulletOf, type Meetings } from '#lib/import/sets/meeting-dates'
@@ -19,9 +27,8 @@ import { textLabels } from '#lib/import/view'
 import { distinctTags } from '#lib/tag-key'
 import { t } from '#lib/translation/t'
 import { type DatedRow, isDated, rowsIn, withoutRows } from './dated-rows.ts'
-import { findMeetingRows } from './meeting-rows.ts'
+import { findMeetingRows, withoutRowsOnOtherSubjects } from './meeting-rows.ts'
 import { meetingOfSection, unnamedCommunity } from './meeting-to-event.ts'
-import { emptyPasscodeColumns } from './passcode-columns.ts'
 import { meetingsOfRows } from './row-to-event.ts'
 
 type SitePart = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
@@ -86,7 +93,7 @@ export async function readCommunityReadme(document: Document, meetings: Meetings
 
   const items: Item[] = name ? [plannedTextOf('name', name, top?.line ?? 1, document)] : []
   const texts: Readme['texts'] = new Map()
-  const meetingRows = await findMeetingRows(document.root, meetings)
+  const meetingRows = withoutRowsOnOtherSubjects(await findMeetingRows(document.root, meetings), document, nameSection)
   checkItemCount([...meetingRows.values()].flat().length, 'event', document.reading.file)
 
   const community = name || unnamedCommunity
@@ -163,6 +170,7 @@ function eventOfSection(section: Section, outer: SitePart, readme: Readme): Item
     (outer !== 'events' && (siteSectionOfHeading(section.title) ?? 'events') !== 'events')
   if ((isSitePart || hasItemsWithOwnDates(section, readme)) && dateLine.line !== section.line) return null
 
+  emptyPasscodeColumns(blocksIn(section), readme.document.reading)
   return meetingOfSection(section, dateLine, readme.document, readme.community)
 }
 

@@ -5,6 +5,7 @@ import {
   resourceOf,
   warnOfIgnoredFields,
 } from '#lib/import/markdown/link-to-resource'
+import { passcodeLabel } from '#lib/import/markdown/passcode-columns'
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/rules-table-rows'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -50,13 +51,16 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
   const isNamed = (column: number) => linkFields.url.includes(names[column] ?? '')
   const url = maxBy(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
   if (urlsIn(url).length < sample.length / (isNamed(url) ? 10 : 2)) return null
+  // Zotero has columns such as "Guest" for every item, and fills them for a rare podcast.
+  const isFilled = (column: number) => sample.filter(({ cells }) => cells[column]).length > sample.length / 4
   const isOfPeople =
-    names.some((name) => peopleHeader.test(name)) ||
+    names.some((name, column) => peopleHeader.test(name) && isFilled(column)) ||
     sample.filter(hasEmail).length > sample.length / 4 ||
     urlsIn(url).every((address) => profile.test(address))
   const known = Object.values(linkFields).flat()
   const isWorded = (column: number) =>
     !known.includes(names[column] ?? '') &&
+    !passcodeLabel.test(names[column] ?? '') &&
     sample.some(({ cells }) => titlePattern.test(cells[column] ?? '') && !isUrl(cells[column]))
   const title = names.some((name) => linkFields.title.includes(name))
     ? -1

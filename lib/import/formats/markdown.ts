@@ -9,6 +9,7 @@ import {
   parseDocument,
   sectionsIn,
 } from '#lib/import/markdown/parse-into-sections'
+import { emptyPasscodeColumns } from '#lib/import/markdown/passcode-columns'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { dateOfFile, findMeetings, type Meetings, meetingWords } from '#lib/import/sets/meeting-dates'
 import { formatMegabytes, limits, textKindLabels } from '#lib/import/view'
@@ -174,6 +175,9 @@ export async function readMarkdown(text: string, reading: ReaderContext, chosen?
   const document = await parseDocument(text, reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
   const as = chosen ?? reading.decided.kind ?? (await guessTextKind(document, meetings))
+  // A README's reader does this itself, after it has given each meeting's passcode to its guests.
+  if (as !== 'community') emptyPasscodeColumns(document.blocks, reading)
+
   const items = await readers[as](document, meetings)
   if (as === 'notes' || (!chosen && !reading.inVault)) warnOfMissedMeetings(document, meetings, as, items)
   return { as, items }

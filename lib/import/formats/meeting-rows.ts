@@ -1,9 +1,10 @@
 import type { RootContent } from 'mdast'
 import { findYear } from '#lib/import/find-dates-and-times'
 import { trimSeparators } from '#lib/import/markdown/link-lines-to-resources'
-import { blocksIn, type Section } from '#lib/import/markdown/parse-into-sections'
-import type { Meetings } from '#lib/import/sets/meeting-dates'
+import { blocksIn, type Document, type Section } from '#lib/import/markdown/parse-into-sections'
+import { type Meetings, meetingWords } from '#lib/import/sets/meeting-dates'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { beginsWithDate, type DatedRow, datedParagraphsIn, isDated, rowsIn } from './dated-rows.ts'
 
 /** Matches headings under which a date says when something was published, changed, paid or due, or when others meet. */
@@ -49,6 +50,42 @@ function hasOtherDates(section: Section): boolean {
 
 /** One dated bullet can be any fact, unless its heading is about time. */
 function isPassingMention(rows: readonly DatedRow[], { title }: Section): boolean {
-  const isAboutTime = findYear(title) !== undefined || /^(?:next|upcoming|future)\b/i.test(title)
-  return rows.length === 1 && rows[0]?.node.type === 'listItem' && !isAboutTime
+  return rows.length === 1 && rows[0]?.node.type === 'listItem' && !namesYearOrNext(title)
+}
+
+const namesYearOrNext = (title: string) => findYear(title) !== undefined || /^(?:next|upcoming|future)\b/i.test(title)
+const namesMeetings = (title: string) =>
+  meetingWords.test(title) || /\b(?:session|event|talk|schedule)s?\b/i.test(title)
+const mayListMeetings = (title: string) =>
+  namesMeetings(title) || namesYearOrNext(title) || /^(?:past|previous)\b/i.test(title)
+
+/**
+ * Where a README has dated rows under a heading about meetings, those under other headings are thanks, milestones or
+ * people. `nameSection` is the community's name, which may have a word such as "Meetup" for all that is below it.
+ */
+export function withoutRowsOnOtherSubjects(
+  rows: ReadonlyMap<RootContent, DatedRow[]>,
+  { root, reading }: Document,
+  nameSection?: Section,
+): ReadonlyMap<RootContent, DatedRow[]> {
+  const withHeadings = (section: Section, above: string[]): { section: Section; headings: string[] }[] => {
+    const headings = section === nameSection ? above : [...above, trimSeparators(section.title)]
+    return [{ section, headings }, ...section.children.flatMap((child) => withHeadings(child, headings))]
+  }
+  const dated = withHeadings(root, []).filter(({ section }) => section.blocks.some((block) => rows.has(block)))
+  if (!dated.some(({ headings }) => headings.some(namesMeetings))) return rows
+
+  const kept = new Map(rows)
+  for (const { section, headings } of dated) {
+    if ([section.title, ...headings].some(mayListMeetings)) continue
+
+    for (const block of section.blocks) kept.delete(block)
+    reading.warn(
+      section.line,
+      t('The dates under “{heading}” stay text. If they are meetings, add “meetings” to that heading.', {
+        heading: section.title,
+      }),
+    )
+  }
+  return kept
 }

@@ -1,10 +1,11 @@
 import type { Nodes } from 'mdast'
 import { trimSeparators } from '#lib/import/markdown/link-lines-to-resources'
 import { isGenericLinkText } from '#lib/import/markdown/link-to-resource'
+import { passcodeLabel } from '#lib/import/markdown/passcode-columns'
 import { nodesIn, textOf } from '#lib/import/markdown/syntax-tree-helpers'
 import { factLabels, isOnlyDate } from '#lib/import/sets/meeting-dates'
 import { truncateText } from '#lib/text'
-import { callDetailsIn, passcodeLabel } from './call-details-in-cell.ts'
+import { callDetailsIn } from './call-details-in-cell.ts'
 import type { Cell, DatedRow } from './dated-rows.ts'
 
 export const maxTitleLength = 120

@@ -7,6 +7,7 @@ import { findUrls } from '#lib/markdown/urls'
 import { t } from '#lib/translation/t'
 import { popFrontMatterField } from './front-matter.ts'
 import { baseNameOf, type Document, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
+import { emptyPasscodeColumns } from './passcode-columns.ts'
 import { blockToMarkdown } from './serialize-blocks.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
@@ -58,7 +59,10 @@ export function toSiteMarkdown(
 export function fieldToSiteMarkdown(text: string, line: number | null, outer: ReaderContext): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
   const reading: ReaderContext = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
-  return toSiteMarkdown(parseEmbeddedText(text, reading), { reading }, 'field')
+  const blocks = parseEmbeddedText(text, reading)
+  emptyPasscodeColumns(blocks, reading)
+
+  return toSiteMarkdown(blocks, { reading }, 'field')
 }
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */

@@ -19,6 +19,7 @@ const headerWords = {
   lastName:
     parseNormalizedWordList(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
     achternaam, efternamn, etternavn, efternavn, sukunimi, nazwisko, фамилия`),
+  nickname: parseNormalizedWordList('nickname'),
   status: parseNormalizedWordList(
     'status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato',
   ),
@@ -87,7 +88,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
   // "Name" and "Nombre" are ambiguous. Beside "Vorname" the column is the last name; beside "Apellido", the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
-  if (headers.some(isKnownHeader)) return { email, name: 0, lastName: last, status }
+  if (headers.some(isKnownHeader)) return { email, name: titled('nickname')[0] ?? 0, lastName: last, status }
   const varies = (column: number) =>
     new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
   // A form can ask about several people, so pair "Parent email" with "Parent forename".

@@ -26,7 +26,7 @@ const withMeaning = <T>(meaning: T, list: string) =>
 const statusWords = new Map<string, Status>([
   ...withMeaning<Status>(
     'unsubscribed',
-    `unsubscribed, unsubscribe, opted out, opt-out, do not email, do not contact, undeliverable, bounced, hard bounce, cleaned,
+    `unsubscribed, unsubscribe, opted out, opt-out, do not email, do not contact, undeliverable, bounced, bouncing, no email, hard bounce, cleaned,
     complained, spam, suppressed, blocked, blocklisted, blacklisted, banned, abgemeldet, abbestellt, désabonné, désinscrit,
     dado de baja, disiscritto, descadastrado, afgemeld, uitgeschreven`,
   ),
@@ -42,7 +42,8 @@ const statusWords = new Map<string, Status>([
   ...withMeaning<Status>(
     'yes',
     `going, approved, accepted, attending, attended, checked in, confirmed, registered, complete, completed, paid, subscribed,
-    opted in, active, enabled, regular, premium, angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
+    opted in, active, enabled, regular, premium, member, owner, manager, email, all email, digest, abridged,
+    angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
     actif, suscrito, confirmado, activo, ativo, inscrito, iscritto, confermato, attivo, aangemeld, bevestigd, actief`,
   ),
 ])
@@ -109,8 +110,10 @@ const isProfileFieldWord =
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
   website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
 
-/** Headers from Substack, Mailchimp and Quorum that sound like a status, but describe payment or sign-up. */
-const misleadingHeaders = parseNormalizedWordList('active_subscription, OPTIN_TIME, confirmed from')
+/** Headers from Substack, Mailchimp, Google Groups and Quorum that sound like a status, but describe payment, rights or sign-up. */
+const misleadingHeaders =
+  parseNormalizedWordList(`active_subscription, OPTIN_TIME, confirmed from, posting permissions, time zone,
+  join year, join month, join day, join hour, join minute, join second`)
 
 /** How to interpret a column's cells, going by its header. */
 export type ColumnRules = {

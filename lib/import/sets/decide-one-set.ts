@@ -11,7 +11,9 @@ import {
   commonestWeekdayOf,
   dayOf,
   isSoonAfter,
+  meetingDayField,
   minFiles,
+  postingDaySource,
   type Ranking,
   rankSources,
   sourcesOfFact,
@@ -146,7 +148,7 @@ function isAnnouncedOn(source: string, file: DecidedFile): boolean {
   return file.hasFrontMatter && isSoonAfter(file.decided.day?.day ?? '', dayOf(file, source))
 }
 
-/** Adds each file's `dayLines`. A day of posting is no choice where most posts come before their meeting. */
+/** Adds each file's `dayLines`. A day of posting is no choice beside a field for the meeting's day, or if most posts come first. */
 function withDayLines(files: readonly DecidedFile[], { ranked, options }: SetContext): DecidedFile[] {
   const { day, posted, isUsable } = ranked
   const early = [...posted].filter((source) => shareOf(files, (file) => isAnnouncedOn(source, file)) > 0.5)
@@ -155,7 +157,13 @@ function withDayLines(files: readonly DecidedFile[], { ranked, options }: SetCon
     const lines = new Set([...ownDayLinesOf(file), ...day.flatMap((source) => file.sources.get(source) ?? [])])
     // A file stays in the list once its day is chosen, so that the choice can be changed.
     const hasChoice = options.from?.some(({ path }) => path === file.file)
-    const isPosting = (source: string) => !hasChoice && early.includes(source) && isAnnouncedOn(source, file)
+    const used = file.decided.day?.source ?? ''
+    const isPosting = (source: string) => {
+      // Of a name and a field `date`, either may have the meeting's day.
+      if (hasChoice || postingDaySource.test(used)) return false
+
+      return meetingDayField.test(used) ? posted.has(source) : early.includes(source) && isAnnouncedOn(source, file)
+    }
 
     const dayLines = [...lines].filter((line) => line.day && isUsable(line.source) && !isPosting(line.source))
     return withDecision(file, { dayLines })

@@ -51,7 +51,15 @@ export function sourcesOfFact(files: readonly Outline[], fact: Fact) {
   return found.sort((a, b) => b.count - a.count).slice(0, 15)
 }
 
-const namesOwnDay = (source: string) => /^(?:name|title)$/.test(source) || factLabels.date.test(nameOfSource(source))
+/** Matches a field for the meeting's day, however its words are joined: `event_date`, `eventDate`, `event-day`. */
+export const meetingDayField =
+  /^field:(?:(?:event|meeting|meetup|session|start)[ _-]?(?:date|day)(?:[ _-]?time)?|when)$/
+
+/** Matches the sources in which site generators keep the day of posting. */
+export const postingDaySource = /^(?:name|field:(?:date|pub\w*|post\w*))$/
+
+const namesOwnDay = (source: string) =>
+  /^(?:name|title)$/.test(source) || meetingDayField.test(source) || factLabels.date.test(nameOfSource(source))
 /** Whether a source is one such as "Next meeting" or `lastmod`. */
 export const isUnrelated = (source: string) =>
   [unrelatedDateLabel, technicalKey].some((name) => name.test(nameOfSource(source)))
@@ -77,21 +85,22 @@ export function rankSources(files: readonly Outline[]): Ranking {
       // If most files name the day of another file, one source means the previous or the next meeting.
       const namesOtherMeetings = new Set(later).intersection(new Set(values)).size >= values.length / 2
       if (namesOtherMeetings) ofOtherMeetings.add(namesOwnDay(late) ? early : late)
-      else if (/^(?:name|field:)/.test(early) && !isUnrelated(late)) posted.add(early)
+      else if (postingDaySource.test(early) && !isUnrelated(late)) posted.add(early)
+      else if (postingDaySource.test(late) && meetingDayField.test(early)) posted.add(late)
     }
   const isUsable = (source: string) => (!ofOtherMeetings.has(source) || namesOwnDay(source)) && !/:next/.test(source)
   const usable = (all: typeof days) => all.map(({ source }) => source).filter(isUsable)
   const penaltyOf = (source: string) => Number(posted.has(source)) + 2 * Number(isUnrelated(source))
-  const day = usable(days).sort((a, b) => penaltyOf(a) - penaltyOf(b))
+  const named = files.flatMap(({ sources }) =>
+    [...sources.keys()].filter((source) => meetingDayField.test(source) && sources.get(source)?.day),
+  )
+  const day = [...new Set([...named, ...usable(days).sort((a, b) => penaltyOf(a) - penaltyOf(b))])]
   const times = sourcesOfFact(files, 'time').filter(({ source }) => penaltyOf(source) === 0)
   // Also accept a rare label that begins with a common one, such as "Start time" for "Start".
   const time = usable(times).filter((source) => times.some((one) => isCommon(one) && source.startsWith(one.source)))
   const bonusOf = (source: string) => Number(source === day[0]) + 2 * Number(factLabels.time.test(nameOfSource(source)))
   return { day, time: time.sort((a, b) => bonusOf(b) - bonusOf(a)), posted, isUsable }
 }
-
-/** Matches a field for the meeting's day, however its words are joined: `event_date`, `eventDate`, `event-date`. */
-export const meetingDayField = /^field:(?:event|meeting|meetup|session|start)[ _-]?date(?:[ _-]?time)?$/
 
 /** The day of a file without a set, where `dateOfFile` would take the day of posting, only the month, or nothing. */
 export function dayOfSingleFile(outline: Outline): FactLine | undefined {

@@ -312,7 +312,7 @@ it('blocks a guest’s dead address, but none that was only typed, deleted, or r
   expect(await db().suppressedAddress.findMany()).toMatchObject([{ email: 'ana@example.org' }])
 })
 
-it('sends only emails to subscribers through MAIL_BROADCAST_URL, and names that setting if they fail', async () => {
+it('sends emails to subscribers but not to guests through MAIL_BROADCAST_URL, and names that setting if they fail', async () => {
   const broadcast = await startSmtp()
   onTestFinished(broadcast.close)
   onTestFinished(closeTransport)
@@ -330,3 +330,20 @@ it('sends only emails to subscribers through MAIL_BROADCAST_URL, and names that 
   expect(broadcast.messages).toEqual([expect.stringContaining('To: subscriber@')])
   expect(smtp.messages).toEqual([expect.stringContaining('To: guest@')])
 })
+
+it.each(['subscriber-asked', 'guest-asked'])(
+  'sends %s through MAIL_BROADCAST_URL, since it goes to a whole list',
+  async (kind) => {
+    const broadcast = await startSmtp()
+    onTestFinished(broadcast.close)
+    onTestFinished(closeTransport)
+    setEnv({ ...local, mailUrl: smtp.url, mailBroadcastUrl: broadcast.url })
+    const id = await aMail('imported@example.org')
+    await db().outgoingMail.update({ where: { id }, data: { kind } })
+
+    const render = async () => ({ subject: 'Hi', text: 'Hi', html: 'Hi' })
+    await sendQueuedMail({ ...mailTemplates, [kind]: render }, id, { attempt: 1, last: false })
+
+    expect([broadcast.messages.length, smtp.messages.length]).toEqual([1, 0])
+  },
+)

@@ -91,3 +91,12 @@ it('drops a wrapper that names its recipient', async () => {
     'https://eur01.safelinks.protection.outlook.com/?url=https%3A%2F%2Fexample.org%2Fa.pdf&data=ana%40example.org'
   expect((await entryOf('SUMMARY:Tea', `DESCRIPTION:Read ${link}`))?.summary).toBe('Read https://example.org/a.pdf')
 })
+
+it('reads Zotero’s export as links, although it has columns for a podcast’s guests', async () => {
+  const rows = ['Clocks', 'Queues', 'Logs', 'Locks', 'Leases'].map(
+    (name, at) => `K${at},On ${name},https://example.org/${name},,${at ? '' : 'Lima'}`,
+  )
+  const { all } = await readFiles({ 'Reading list.csv': ['Key,Title,Url,Cast Member,Guest', ...rows].join('\n') })
+
+  expect(all('resource')).toHaveLength(5)
+})

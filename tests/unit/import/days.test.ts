@@ -146,11 +146,13 @@ describe('a set of posts', () => {
     ])
   })
 
-  it('lists one with a field for its day that the others lack, also once it is chosen', async () => {
+  it('takes the day from a field that the others lack, and lists that post only once a day is chosen', async () => {
     const file = '_posts/2021-07-30-tea.md'
     const files = { ...postsOf(announced, '2021-03-08'), [file]: post('Summer meetup', 'eventDate: 2021-08-09') }
 
-    expect(await listedIn(files)).toEqual([`${file} 2021-07-30* 2021-08-09`])
+    expect((await readFiles(files)).all('event').map(({ date }) => date)).toContain('2021-08-09')
+    expect(await listedIn(files)).toEqual([])
+    expect(await listedIn(files, choice(file, 'name'))).toEqual([`${file} 2021-07-30* 2021-08-09`])
     expect(await listedIn(files, choice(file, 'field:eventdate'))).toEqual([`${file} 2021-07-30 2021-08-09*`])
   })
 })

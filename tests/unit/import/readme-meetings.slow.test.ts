@@ -397,3 +397,36 @@ it('keeps a past event’s link to its old page', async () => {
   const { events, said } = await read('Cups 2024-03-02', '[Luma](https://lu.ma/a)\n\n## About\n\nHot.')
   expect([events[0]?.links, said]).toEqual([[{ label: 'Luma', url: 'https://lu.ma/a' }], []])
 })
+
+describe('beside a list of meetings', () => {
+  const others = '- 2019-05-02: Ana founded the club\n- 2023-09-01: We passed 500 members'
+  const readBeside = (heading: string, first = 'Past meetups') => read(first, `${list}\n\n## ${heading}\n\n${others}`)
+
+  it.each(['History', 'Sponsors', 'Organizers', 'Milestones\n\n### Early days'])(
+    'dated rows under “%s” stay text',
+    async (heading) => {
+      const { titles, all, said } = await readBeside(heading)
+
+      expect(titles).toEqual(['Kettles', 'Cups'])
+      expect(JSON.stringify(all('text'))).toContain('Ana founded the club')
+      expect(said).toEqual([expect.stringContaining(`“${heading.split('# ').at(-1)}” stay text`)])
+    },
+  )
+
+  it.each(['Other sessions', '2019', 'Upcoming', 'Previous years', 'Special events\n\n### Outdoors'])(
+    'those under “%s” are meetings too',
+    async (heading) => {
+      expect((await readBeside(heading)).titles).toHaveLength(4)
+    },
+  )
+
+  it('all are meetings if no heading says where those are', async () => {
+    expect((await readBeside('What we brewed', 'What we tasted')).titles).toHaveLength(4)
+  })
+
+  it('the community’s name is no heading about meetings', async () => {
+    const text = `# Tea Meetup\n\nWe taste.\n\n## History\n\n${others}\n\n## Sessions\n\n${list}\n`
+
+    expect((await readFiles({ 'README.md': text })).all('event')).toHaveLength(2)
+  })
+})

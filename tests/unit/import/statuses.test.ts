@@ -221,3 +221,29 @@ it('reads a count as a status if the organizer says so', async () => {
   expect(await statuses(list, { columns: { status: 3 } })).toBe('in out')
   expect(await statuses(list, { meanings: [{ column: 3, means: 'no' }] })).toBe('out out')
 })
+
+it('reads a Google Group’s members with their names, and leaves out those who get no email there', async () => {
+  const header =
+    'Email address,Nickname,Group status,Email status,Email preference,Posting permissions,Join year,Join month,Join day,Join hour,Time zone'
+  const rows = [
+    'owner,,email,allowed',
+    'manager,,digest,allowed',
+    'member,,abridged,moderated',
+    'member,,no email,allowed',
+    'member,bouncing,email,allowed',
+    'banned,,email,not allowed',
+  ]
+  const list = [
+    'Members for group owls',
+    header,
+    ...rows.map(
+      (row, at) =>
+        `p${at}@example.org,${at % 2 ? '' : 'ana'},${row},2024,${at % 2},1,${at % 3},${at % 2 ? 'Pacific' : 'Eastern'} Time`,
+    ),
+  ].join('\n')
+
+  expect(await statuses(list)).toBe('in in in out out out')
+  expect(await readPeople(Buffer.from(list), {})).toMatchObject({
+    value: { people: { entries: expect.arrayContaining([expect.objectContaining({ name: 'ana' })]) } },
+  })
+})
