@@ -2,12 +2,14 @@ import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { itemPath, type LibraryItem, type LibraryTag } from '#lib/resources/library/view-library'
+import { itemPath, type LibraryItem, type LibraryTag, type TypeShelf } from '#lib/resources/library/view-library'
 import { linkTargetPathOf, type TopicWithItems } from '#lib/resources/mentions/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatNumber } from '#lib/wording'
+import { allOfKindText } from './all-of-kind-text.ts'
 import { itemFactsOf, LibraryItemList } from './library-item-list.tsx'
+import { ShelfList } from './shelf-list.tsx'
 
 export function StartHere({ items }: { items: readonly LibraryItem[] }): ReactNode {
   if (items.length === 0) return null
@@ -69,9 +71,24 @@ export function TopicsWithItems({ topics, more }: TopicsProps): ReactNode {
   )
 }
 
+export function TypeShelves({ shelves }: { shelves: readonly TypeShelf[] }): ReactNode {
+  return (
+    <div className="library-shelves">
+      {shelves.map(({ title, kind, count, ...shelf }) => (
+        <section key={kind}>
+          <h3>{title}</h3>
+          <ShelfList shelf={shelf} all={{ href: paths.resources(kind), text: allOfKindText[kind](count) }} as="h4" />
+        </section>
+      ))}
+    </div>
+  )
+}
+
 /** Links to the pages of tags: a column on wide screens, and one row on others. */
 export function LibraryTags({ tags, hasCurve }: { tags: readonly LibraryTag[]; hasCurve: boolean }): ReactNode {
-  if (tags.length === 0) return null
+  // One tag gives readers nothing to choose from.
+  if (tags.length < 2) return null
+
   return (
     <nav aria-labelledby="library-tags" className="library-tags">
       <h2 id="library-tags">{t('Tags')}</h2>

@@ -1,12 +1,15 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
+import { mayEditLibrary } from '#lib/resources/library/policy'
+import { readShelfItems } from '#lib/resources/library/shelves'
 import { listStartHere } from '#lib/resources/library/start-here'
 import { listLibraryItems } from '#lib/resources/library/store-library'
-import type { LibraryItem } from '#lib/resources/library/view-library'
+import { type Library, type LibraryItem, libraryKinds, type TypeShelf } from '#lib/resources/library/view-library'
 import { listLatestMentions } from '#lib/resources/mentions/store-latest'
 import type { TopicWithItems } from '#lib/resources/mentions/view'
 
 const itemsShown = 12
+const itemsPerShelf = 3
 
 /** What the library's first page shows. `more` fills it up while few entries have come up. It never has a draft. */
 export type LibraryFirstPage = { startHere: LibraryItem[]; topics: TopicWithItems[]; more: LibraryItem[] }
@@ -21,6 +24,20 @@ export async function getLibraryFirstPage(_actor: Actor): Promise<LibraryFirstPa
   const shown = idsOnFirstPage({ startHere, topics, more: [] })
   const latest = await listLibraryItems(db(), {}, 'reading', { offset: 0, limit: shown.size + room })
   return { startHere, topics, more: latest.filter(({ id }) => !shown.has(id)).slice(0, room) }
+}
+
+/** One shelf for each type that `library` has, or none if it is short enough to read as one list. */
+export async function getTypeShelves(actor: Actor, { found, kinds }: Library): Promise<TypeShelf[]> {
+  if (found <= itemsShown) return []
+
+  // With drafts for organizers, like the counts and the lists that the shelves lead to.
+  const drafts = mayEditLibrary(actor)
+  return Promise.all(
+    kinds.map(async ({ kind, count }) => {
+      const shown = await readShelfItems(db(), { kinds: [kind], drafts }, itemsPerShelf)
+      return { title: libraryKinds()[kind].many, kind, count, ...shown }
+    }),
+  )
 }
 
 export function idsOnFirstPage({ startHere, topics, more }: LibraryFirstPage): Set<string> {

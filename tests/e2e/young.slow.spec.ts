@@ -71,6 +71,22 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await checkLooks(visitor, 'young 4 library')
   })
 
+  await test.step('with more than a dozen links, it shows a few of each type', async () => {
+    for (let number = 1; number <= 11; number++) {
+      const data = { title: `Tool ${number}`, kind: 'tool', url: `https://example.org/tool-${number}` }
+      await expect(await laptop.request.post('/api/organize/resources', { data })).toBeOK()
+    }
+
+    await visitor.reload()
+    const list = main.getByRole('region', { name: '13 entries' })
+    await expect(list.getByRole('heading', { level: 3 })).toHaveText(['Books', 'Tools'])
+    await expect(list.getByRole('listitem')).toHaveCount(5)
+    await checkLooks(visitor, 'young 4 library by type')
+
+    await press(list, 'All 11 tools')
+    await expect(main.getByRole('heading', { level: 3 })).toHaveCount(11)
+  })
+
   await test.step('its call leads Get involved, where the organizer can edit it', async () => {
     await visitor.goto(paths.getInvolved())
     await expect(main).toContainText(/Get involved\s*Speakers should have restored.*Offer to volunteer/s)

@@ -1,10 +1,11 @@
 import type { Actor } from '#lib/auth/actor'
-import { getLibraryFirstPage, idsOnFirstPage, type LibraryFirstPage } from '#lib/resources/first-page'
+import { getLibraryFirstPage, getTypeShelves, idsOnFirstPage, type LibraryFirstPage } from '#lib/resources/first-page'
 import {
   hasLibraryFilters,
   type Library,
   type LibraryFilters,
   type LibraryTag,
+  type TypeShelf,
 } from '#lib/resources/library/view-library'
 import { getLibrary, getMostUsedTags, getRestOfLibrary } from '#lib/resources/queries-library'
 import { getHasAdoptionCurve, getTag } from '#lib/resources/tags/tags'
@@ -16,6 +17,8 @@ type Entries = {
   library: Library
   /** Null once the address has a filter, an order or a later page. */
   firstPage: LibraryFirstPage | null
+  /** If there are any, the first page shows them instead of the plain list. */
+  shelves: TypeShelf[]
   search: LibrarySearch | null
   /** The name of the tag that the list is filtered by, if there is such a tag. */
   tagName: string | undefined
@@ -34,12 +37,18 @@ export async function loadLibraryPage(actor: Actor, asked: LibraryFilters): Prom
 
 async function loadWholeLibrary(actor: Actor, page: number): Promise<Entries> {
   const firstPage = await getLibraryFirstPage(actor)
-  const library =
-    firstPage.topics.length > 0
-      ? await getRestOfLibrary(actor, idsOnFirstPage(firstPage), page)
-      : await getLibrary(actor, { page })
+  const plainList = { listQuery: {}, firstPage: null, shelves: [], search: null, tagName: undefined }
 
-  return { listQuery: {}, library, firstPage: library.page === 1 ? firstPage : null, search: null, tagName: undefined }
+  if (firstPage.topics.length > 0) {
+    const library = await getRestOfLibrary(actor, idsOnFirstPage(firstPage), page)
+    return { ...plainList, library, firstPage: library.page === 1 ? firstPage : null }
+  }
+
+  const library = await getLibrary(actor, { page })
+  // With the order in its links, “Previous page” leads to the start of this list, and not to the shelves.
+  if (library.page > 1) return { ...plainList, library, listQuery: { sort: 'recent' } }
+
+  return { ...plainList, library, firstPage, shelves: await getTypeShelves(actor, library) }
 }
 
 async function loadList(actor: Actor, asked: LibraryFilters): Promise<Entries> {
@@ -51,5 +60,5 @@ async function loadList(actor: Actor, asked: LibraryFilters): Promise<Entries> {
     getLibrary(actor, listQuery, search?.ids),
     listQuery.tag ? getTag(actor, listQuery.tag) : null,
   ])
-  return { listQuery, library, firstPage: null, search, tagName: tag?.name }
+  return { listQuery, library, firstPage: null, shelves: [], search, tagName: tag?.name }
 }

@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { Page } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
-import { LibraryTags, StartHere, TopicsWithItems } from '#components/resources/library-first-page.tsx'
+import { LibraryTags, StartHere, TopicsWithItems, TypeShelves } from '#components/resources/library-first-page.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { LibraryMenus } from '#components/resources/library-menus.tsx'
 import { LibrarySearchField } from '#components/resources/library-search-field.tsx'
@@ -119,7 +119,8 @@ function headingOf({ firstPage, library }: LibraryPageData): string {
   return t('{count, plural, one {# entry} other {# entries}}', { count: library.found })
 }
 
-function Entries({ listQuery, library, firstPage }: LibraryPageData): ReactNode {
+function Entries({ listQuery, library, firstPage, shelves }: LibraryPageData): ReactNode {
+  if (shelves.length > 0) return <TypeShelves shelves={shelves} />
   if (firstPage?.topics.length)
     return (
       <>

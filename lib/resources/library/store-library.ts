@@ -13,7 +13,7 @@ export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed' | 'unt
   drafts?: boolean
 }
 
-type SelectionOfKinds = Selection & { kinds?: readonly LibraryKind[] | undefined }
+export type SelectionOfKinds = Selection & { kinds?: readonly LibraryKind[] | undefined }
 
 /** The SQL condition for the filters that work on both "Resource" and "Entry". */
 function libraryFilterSql({ tag, discussed, untagged, start, ids, exceptIds }: Selection): Prisma.Sql {

@@ -56,6 +56,12 @@ export type Library = {
   pages: number
 }
 
+/** A shelf is a section with the first few items of a filtered list. */
+export type ShelfItems = { items: readonly LibraryItem[]; hasMore: boolean }
+
+/** A shelf of the library's first page. `count` is how many items the library has of this kind. */
+export type TypeShelf = ShelfItems & { title: string; kind: LibraryKind; count: number }
+
 export type LibraryTag = { key: string; name: string; uses: number }
 
 export function itemPath({ kind, slug }: LibraryItem): string {

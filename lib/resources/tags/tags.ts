@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { perLanguage } from '#lib/language'
-import { listLibraryItems } from '#lib/resources/library/store-library'
+import { readShelfItems } from '#lib/resources/library/shelves'
 import {
   hasSomethingToRead,
   type LibraryKind,
@@ -54,10 +54,10 @@ export async function getCommonTags(_actor: Actor, limit: number): Promise<{ nam
 }
 
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
-  const shelfOf = async ({ kinds, ...section }: ReturnType<typeof sections>[number]) => {
-    const items = await listLibraryItems(db(), { tag: tag.key, kinds }, 'reading', { offset: 0, limit: itemsShown + 1 })
-    return { ...section, items: items.slice(0, itemsShown), hasMore: items.length > itemsShown }
-  }
+  const shelfOf = async ({ kinds, ...section }: ReturnType<typeof sections>[number]) => ({
+    ...section,
+    ...(await readShelfItems(db(), { tag: tag.key, kinds }, itemsShown)),
+  })
   const [discussions, ...shelves] = await Promise.all([
     listTagDiscussions(db(), tag, discussionsShown),
     ...sections().map(shelfOf),

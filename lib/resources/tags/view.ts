@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import type { LibraryItem, LibraryKind } from '#lib/resources/library/view-library'
+import type { LibraryKind, ShelfItems } from '#lib/resources/library/view-library'
 import { t } from '#lib/translation/t'
 
 /** The stages of the adoption curve, in order: the adopter categories of Everett Rogers. */
@@ -42,6 +42,6 @@ export type Discussion = {
 }
 
 /** A section of a tag's page, with its first few items. `kind` is the library filter for seeing the rest. */
-export type TagShelf = { title: string; kind: LibraryKind | undefined; items: LibraryItem[]; hasMore: boolean }
+export type TagShelf = ShelfItems & { title: string; kind: LibraryKind | undefined }
 
 export type TagPage = { tag: TagView; discussions: Discussion[]; shelves: TagShelf[] }

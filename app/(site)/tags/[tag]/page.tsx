@@ -6,13 +6,12 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AdoptionStage } from '#components/resources/adoption-curve.tsx'
-import { LibraryItemList } from '#components/resources/library-item-list.tsx'
+import { ShelfList } from '#components/resources/shelf-list.tsx'
 import { DiscussionList, TagDefinition } from '#components/resources/tag-definition-and-discussions.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/http/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/library/policy'
@@ -95,14 +94,12 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
               <DiscussionList discussions={discussions} />
             </Section>
           ) : null}
-          {shelves.map(({ title, kind, items, hasMore }) => (
+          {shelves.map(({ title, kind, ...shelf }) => (
             <Section key={title} title={title}>
-              <LibraryItemList items={items} />
-              {hasMore ? (
-                <p className="mt-4">
-                  <TextLink href={paths.resources(kind, { tag: tag.key })}>{seeAllText(kind)}</TextLink>
-                </p>
-              ) : null}
+              <ShelfList
+                shelf={shelf}
+                all={{ href: paths.resources(kind, { tag: tag.key }), text: seeAllText(kind) }}
+              />
             </Section>
           ))}
         </div>

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
-import { LibraryTags } from '#components/resources/library-first-page.tsx'
+import { LibraryTags, TypeShelves } from '#components/resources/library-first-page.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ItemKindIcon } from '#components/search/item-kind-icon.tsx'
@@ -53,17 +53,35 @@ describe('a row', () => {
   })
 })
 
+it('leads from a shelf to the rest of its type, if there is any', () => {
+  const shelves = [
+    { title: 'Books', kind: 'book', items: [], hasMore: false, count: 3 },
+    { title: 'Talks', kind: 'talk', items: [], hasMore: true, count: 1200 },
+    { title: 'Tools', kind: 'tool', items: [], hasMore: true, count: 31 },
+  ] as const
+  expect(linksOf(renderToStaticMarkup(<TypeShelves shelves={shelves} />))).toEqual({
+    'All 1,200 talks': '/resources?kind=talk',
+    'All 31 tools': '/resources?kind=tool',
+  })
+})
+
 it('counts the uses of a tag', () => {
   expect(linksOf(renderToStaticMarkup(<TagLinks tags={[{ name: 'raft', uses: 4 }]} />))).toEqual({
     'raft 4': '/tags/raft',
   })
 })
 
+const tagsOf = (...names: string[]) => names.map((name) => ({ key: name, name, uses: 4 }))
+
+it('does not show a lone tag', () => {
+  expect(renderToStaticMarkup(<LibraryTags tags={tagsOf('raft')} hasCurve={false} />)).toBe('')
+})
+
 it.each([
   [true, 'All tags, and the adoption curve'],
   [false, 'All tags'],
 ])('names the curve only if there is one: %s', (hasCurve, label) => {
-  const html = renderToStaticMarkup(<LibraryTags tags={[{ key: 'raft', name: 'raft', uses: 4 }]} hasCurve={hasCurve} />)
+  const html = renderToStaticMarkup(<LibraryTags tags={tagsOf('raft', 'logs')} hasCurve={hasCurve} />)
   expect(linksOf(html)[label]).toBe('/tags')
 })
 
