@@ -27,7 +27,7 @@ import { textLabels } from '#lib/import/view'
 import { distinctTags } from '#lib/tag-key'
 import { t } from '#lib/translation/t'
 import { type DatedRow, isDated, rowsIn, withoutRows } from './dated-rows.ts'
-import { findMeetingRows, withoutRowsOnOtherSubjects } from './meeting-rows.ts'
+import { dropRowsOnOtherSubjects, findMeetingRows } from './meeting-rows.ts'
 import { meetingOfSection, unnamedCommunity } from './meeting-to-event.ts'
 import { meetingsOfRows } from './row-to-event.ts'
 
@@ -93,7 +93,8 @@ export async function readCommunityReadme(document: Document, meetings: Meetings
 
   const items: Item[] = name ? [plannedTextOf('name', name, top?.line ?? 1, document)] : []
   const texts: Readme['texts'] = new Map()
-  const meetingRows = withoutRowsOnOtherSubjects(await findMeetingRows(document.root, meetings), document, nameSection)
+  const meetingRows = await findMeetingRows(document.root, meetings)
+  if (partOfFile !== 'events') dropRowsOnOtherSubjects(meetingRows, document, meetings, nameSection)
   checkItemCount([...meetingRows.values()].flat().length, 'event', document.reading.file)
 
   const community = name || unnamedCommunity

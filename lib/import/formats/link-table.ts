@@ -51,10 +51,9 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
   const isNamed = (column: number) => linkFields.url.includes(names[column] ?? '')
   const url = maxBy(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
   if (urlsIn(url).length < sample.length / (isNamed(url) ? 10 : 2)) return null
-  // Zotero has columns such as "Guest" for every item, and fills them for a rare podcast.
-  const isFilled = (column: number) => sample.filter(({ cells }) => cells[column]).length > sample.length / 4
+  // Not translated: "Item Type" marks Zotero's export, which has columns such as "Guest" for every item.
   const isOfPeople =
-    names.some((name, column) => peopleHeader.test(name) && isFilled(column)) ||
+    (names.some((name) => peopleHeader.test(name)) && !names.includes('item type')) ||
     sample.filter(hasEmail).length > sample.length / 4 ||
     urlsIn(url).every((address) => profile.test(address))
   const known = Object.values(linkFields).flat()

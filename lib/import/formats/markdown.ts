@@ -175,7 +175,7 @@ export async function readMarkdown(text: string, reading: ReaderContext, chosen?
   const document = await parseDocument(text, reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
   const as = chosen ?? reading.decided.kind ?? (await guessTextKind(document, meetings))
-  // A README's reader does this itself, after it has given each meeting's passcode to its guests.
+  // A README's reader does this itself, after it has given each row's passcode to its guests.
   if (as !== 'community') emptyPasscodeColumns(document.blocks, reading)
 
   const items = await readers[as](document, meetings)

@@ -15,8 +15,10 @@ const libraryHeading =
   /^(?:\w+ )?(?:links|bookmarks|resources|references|publications|(?:e-?)?books|interviews|bücher|videos|podcasts|courses|tools|blogs|websites)$|^further reading$|^articles$/i
 const meetingsHeading = /^(?:meeting|meetup|session|event|talk)s? /i
 
+type MeetingRows = Map<RootContent, DatedRow[]>
+
 /** The rows of each list or table that is about meetings: most of them have a date. Dated paragraphs count too. */
-export async function findMeetingRows(section: Section, meetings: Meetings): Promise<Map<RootContent, DatedRow[]>> {
+export async function findMeetingRows(section: Section, meetings: Meetings): Promise<MeetingRows> {
   const found = new Map<RootContent, DatedRow[]>()
   if (hasOtherDates(section)) return found
 
@@ -54,38 +56,30 @@ function isPassingMention(rows: readonly DatedRow[], { title }: Section): boolea
 }
 
 const namesYearOrNext = (title: string) => findYear(title) !== undefined || /^(?:next|upcoming|future)\b/i.test(title)
-const namesMeetings = (title: string) =>
-  meetingWords.test(title) || /\b(?:session|event|talk|schedule)s?\b/i.test(title)
-const mayListMeetings = (title: string) =>
-  namesMeetings(title) || namesYearOrNext(title) || /^(?:past|previous)\b/i.test(title)
+const namesMeetings = (title: string) => meetingWords.test(title) || /\b(?:session|event|talk|schedule)/i.test(title)
+const namesTime = (title: string) => namesYearOrNext(title) || /^(?:past|previous|archive)/i.test(title)
 
-/**
- * Where a README has dated rows under a heading about meetings, those under other headings are thanks, milestones or
- * people. `nameSection` is the community's name, which may have a word such as "Meetup" for all that is below it.
- */
-export function withoutRowsOnOtherSubjects(
-  rows: ReadonlyMap<RootContent, DatedRow[]>,
+/** Each section with its own heading and those above it. The community's name is none: it may have the word "Meetup". */
+function withHeadings(section: Section, name?: Section, above: string[] = []): [Section, string[]][] {
+  const headings = section === name ? above : [...above, trimSeparators(section.title)]
+  return [[section, headings], ...section.children.flatMap((child) => withHeadings(child, name, headings))]
+}
+
+/** If a README lists meetings under a heading that says so, its other dated rows are thanks, milestones or people. */
+export function dropRowsOnOtherSubjects(
+  rows: MeetingRows,
   { root, reading }: Document,
-  nameSection?: Section,
-): ReadonlyMap<RootContent, DatedRow[]> {
-  const withHeadings = (section: Section, above: string[]): { section: Section; headings: string[] }[] => {
-    const headings = section === nameSection ? above : [...above, trimSeparators(section.title)]
-    return [{ section, headings }, ...section.children.flatMap((child) => withHeadings(child, headings))]
-  }
-  const dated = withHeadings(root, []).filter(({ section }) => section.blocks.some((block) => rows.has(block)))
-  if (!dated.some(({ headings }) => headings.some(namesMeetings))) return rows
+  { dated }: Meetings,
+  name?: Section,
+): void {
+  const hasRows = ({ blocks }: Section) => blocks.some((block) => rows.has(block))
+  const sections = withHeadings(root, name).filter(([one]) => dated.has(one) || hasRows(one))
+  if (!sections.some(([, headings]) => headings.some(namesMeetings))) return
 
-  const kept = new Map(rows)
-  for (const { section, headings } of dated) {
-    if ([section.title, ...headings].some(mayListMeetings)) continue
+  for (const [{ title, line, blocks }, headings] of sections) {
+    if ([title, ...headings].some((heading) => namesMeetings(heading) || namesTime(heading))) continue
 
-    for (const block of section.blocks) kept.delete(block)
-    reading.warn(
-      section.line,
-      t('The dates under “{heading}” stay text. If they are meetings, add “meetings” to that heading.', {
-        heading: section.title,
-      }),
-    )
+    if (blocks.filter((block) => rows.delete(block)).length > 0)
+      reading.warn(line, t('These dates stay text. If they are meetings, put them under the heading Events.'))
   }
-  return kept
 }

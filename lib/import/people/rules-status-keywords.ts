@@ -42,8 +42,7 @@ const statusWords = new Map<string, Status>([
   ...withMeaning<Status>(
     'yes',
     `going, approved, accepted, attending, attended, checked in, confirmed, registered, complete, completed, paid, subscribed,
-    opted in, active, enabled, regular, premium, member, owner, manager, email, all email, digest, abridged,
-    angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
+    opted in, active, enabled, regular, premium, angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
     actif, suscrito, confirmado, activo, ativo, inscrito, iscritto, confermato, attivo, aangemeld, bevestigd, actief`,
   ),
 ])
@@ -110,7 +109,7 @@ const isProfileFieldWord =
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
   website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
 
-/** Headers from Substack, Mailchimp, Google Groups and Quorum that sound like a status, but describe payment, rights or sign-up. */
+/** Headers from Substack, Mailchimp, Google Groups and Quorum whose name or values look like a status, but are none. */
 const misleadingHeaders =
   parseNormalizedWordList(`active_subscription, OPTIN_TIME, confirmed from, posting permissions, time zone,
   join year, join month, join day, join hour, join minute, join second`)
@@ -133,6 +132,8 @@ export type ColumnRules = {
   /** Whether the header is negative, like "Unsubscribed". In such a column, even "confirmed" could mean an opt-out. */
   inverts?: boolean
   isStatus?: boolean
+  /** Matches the words that mean yes only under this header. */
+  yesWords?: RegExp
   /** Matches the values that are no status under this header: numbers under a count, or codes under a state. */
   neutral?: RegExp | undefined
 }
@@ -215,12 +216,18 @@ const stateCodes = `AL AK AZ AR CA CO CT DC DE FL GA HI IA ID IL IN KS KY LA MA 
   PR RI SC SD TN TX UT VA VT WA WI WV WY AB BC MB NB NL NS NT NU ON PE QC SK YT ACT NSW QLD SA TAS VIC`
 const stateCode = new RegExp(`^(?:${stateCodes.replace(/\s+/g, '|')})$`)
 
+const googleGroupRules: ColumnRules = {
+  asks: 'always',
+  yesWords: /^(?:member|owner|manager|(?:all )?email|digest|abridged)$/i,
+}
+
 /** How to interpret a column's cells. A yes or no gets a meaning only if every word of the header is known. */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const words = headerWordsOf(header)
   const { all, core, inverts } = words
 
   const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'
+  if (/^(?:group status|email preference)$/.test(all.join(' '))) return googleGroupRules
   if (namesCode || misleadingHeaders.includes(all.join(''))) return { asks: 'never' }
   if (forGuests && hasOnly(core, isPositiveWord) && core.some(isMarketingWord)) return { asks: 'never' }
 

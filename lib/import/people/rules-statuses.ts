@@ -84,6 +84,7 @@ function guessStatus(
     const doubt = columnRules.asks !== 'if-answers' && isPlainWords(value) && findOptOutWords(value, forGuests)
     return doubt ? ['unknown', doubt] : null
   }
+  if (columnRules.yesWords?.test(value)) return ['yes', value]
   if (isDate(value)) return [columnRules.date ?? 'unknown', anyDate]
   // If the header is a yes/no question, read only the start of an answer such as "Yes, see you there".
   const [start = ''] = columnRules.empty ? value.split(/[,!]/) : [value]

@@ -103,7 +103,9 @@ function withDaysAndTimes(files: readonly DecidedFile[], set: SetContext): Decid
 
 /** A file's lines that give this fact, from the best source to the worst. */
 function rankedLinesOf({ sources }: Outline, fact: 'day' | 'time', { ranked }: SetContext): FactLine[] {
-  return ranked[fact]
+  const meetingDayFields = fact === 'day' ? [...sources.keys()].filter((source) => meetingDayField.test(source)) : []
+
+  return [...meetingDayFields, ...ranked[fact]]
     .flatMap((source) => sources.get(source) ?? [])
     .filter(({ day, text }) => (fact === 'day' ? day : timesIn(text)))
 }
@@ -129,9 +131,10 @@ function withBestDayAndTime(file: DecidedFile, byDay: FilesByDay, set: SetContex
   const [time] = rankedLinesOf(file, 'time', set)
 
   // Two files with one day suggest that one was copied from the other. Prefer a later day that no file has.
-  const corrected = first && byDay.get(first.day)?.[1] && lines.find(({ day }) => day > first.day && !byDay.has(day))
+  const mayBeCopy = first && !meetingDayField.test(first.source) && byDay.get(first.day)?.[1]
+  const corrected = mayBeCopy && lines.find(({ day }) => day > first.day && !byDay.has(day))
 
-  return withDecision(file, { day: corrected ?? first, time, ...chosenFactsOf(file, set.options, set.path) })
+  return withDecision(file, { day: corrected || first, time, ...chosenFactsOf(file, set.options, set.path) })
 }
 
 /** A file that is named after an earlier day than the minutes is their invitation, if the names share a word. */
@@ -159,10 +162,12 @@ function withDayLines(files: readonly DecidedFile[], { ranked, options }: SetCon
     const hasChoice = options.from?.some(({ path }) => path === file.file)
     const used = file.decided.day?.source ?? ''
     const isPosting = (source: string) => {
-      // Of a name and a field `date`, either may have the meeting's day.
+      // The day in use may itself be that of posting, so offer the others.
       if (hasChoice || postingDaySource.test(used)) return false
 
-      return meetingDayField.test(used) ? posted.has(source) : early.includes(source) && isAnnouncedOn(source, file)
+      return meetingDayField.test(used)
+        ? postingDaySource.test(source)
+        : early.includes(source) && isAnnouncedOn(source, file)
     }
 
     const dayLines = [...lines].filter((line) => line.day && isUsable(line.source) && !isPosting(line.source))
@@ -181,7 +186,7 @@ function usualWeekdayOf(files: readonly DecidedFile[]): number | null {
 function looksLikeMeetings(files: readonly DecidedFile[], weekday: number | null, set: SetContext): boolean {
   // A blog can appear every Monday at 9:00, so the day and time of posting prove nothing.
   const isPostingDay = ({ decided: { day }, hasFrontMatter }: DecidedFile) =>
-    hasFrontMatter && /^(?:name|field:date)$/.test(day?.source ?? '')
+    hasFrontMatter && postingDaySource.test(day?.source ?? '')
   const hasWeekday = weekday !== null && shareOf(files, isPostingDay) < 0.5
   const hasTimes = shareOf(files, ({ decided: { time } }) => time && time.source !== 'field:date') >= 0.5
 

@@ -86,15 +86,17 @@ export function rankSources(files: readonly Outline[]): Ranking {
       const namesOtherMeetings = new Set(later).intersection(new Set(values)).size >= values.length / 2
       if (namesOtherMeetings) ofOtherMeetings.add(namesOwnDay(late) ? early : late)
       else if (postingDaySource.test(early) && !isUnrelated(late)) posted.add(early)
-      else if (postingDaySource.test(late) && meetingDayField.test(early)) posted.add(late)
     }
+  const meetingDay = days.find(({ source }) => meetingDayField.test(source))?.source ?? ''
+  const differsFromMeetingDay = (source: string) =>
+    files.filter((file) => new Set([dayOf(file, source), dayOf(file, meetingDay), '']).size === 3).length >= minFiles
+  for (const { source } of days) if (postingDaySource.test(source) && differsFromMeetingDay(source)) posted.add(source)
+
   const isUsable = (source: string) => (!ofOtherMeetings.has(source) || namesOwnDay(source)) && !/:next/.test(source)
   const usable = (all: typeof days) => all.map(({ source }) => source).filter(isUsable)
   const penaltyOf = (source: string) => Number(posted.has(source)) + 2 * Number(isUnrelated(source))
-  const named = files.flatMap(({ sources }) =>
-    [...sources.keys()].filter((source) => meetingDayField.test(source) && sources.get(source)?.day),
-  )
-  const day = [...new Set([...named, ...usable(days).sort((a, b) => penaltyOf(a) - penaltyOf(b))])]
+  const rankOf = (source: string) => (source === meetingDay ? -1 : penaltyOf(source))
+  const day = usable(days).sort((a, b) => rankOf(a) - rankOf(b))
   const times = sourcesOfFact(files, 'time').filter(({ source }) => penaltyOf(source) === 0)
   // Also accept a rare label that begins with a common one, such as "Start time" for "Start".
   const time = usable(times).filter((source) => times.some((one) => isCommon(one) && source.startsWith(one.source)))

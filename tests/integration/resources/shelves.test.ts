@@ -45,6 +45,7 @@ it('has shelves only on the first page, and only until notes link to the library
   await resources('tool', 13)
   for (const asked of [{ kind: 'tool' }, { sort: 'recent' }, { sort: 'title' }] as const)
     expect(await shelvesAt(asked)).toEqual([])
+  // There is no second page, so this shows the first.
   expect(await shelvesAt({ page: 2 })).toHaveLength(1)
 
   await aPage('Ours', urlOf('tool22'))

@@ -94,9 +94,11 @@ it('drops a wrapper that names its recipient', async () => {
 
 it('reads Zotero’s export as links, although it has columns for a podcast’s guests', async () => {
   const rows = ['Clocks', 'Queues', 'Logs', 'Locks', 'Leases'].map(
-    (name, at) => `K${at},On ${name},https://example.org/${name},,${at ? '' : 'Lima'}`,
+    (name, at) => `K${at},podcast,On ${name},https://example.org/${name},,${at ? '' : 'Lima'}`,
   )
-  const { all } = await readFiles({ 'Reading list.csv': ['Key,Title,Url,Cast Member,Guest', ...rows].join('\n') })
+  const { all } = await readFiles({
+    'Reading list.csv': ['Key,Item Type,Title,Url,Cast Member,Guest', ...rows].join('\n'),
+  })
 
   expect(all('resource')).toHaveLength(5)
 })

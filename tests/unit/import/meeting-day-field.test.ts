@@ -48,13 +48,24 @@ it('takes it over the day in the file’s name, and gives no meeting the time of
   expect(read.events.filter(({ startTime }) => startTime)).toEqual([])
 })
 
+it('takes it where announcements and recaps alternate, and where two posts share a meeting', async () => {
+  const read = await readPosts((at) => [
+    `${topics[at]}`,
+    `date: ${shifted(at, at % 2 ? 1 : -1)}T22:15:00Z\nevent_date: ${days[at === 3 ? 1 : at]}`,
+  ])
+
+  expect(read.days.filter((day) => !days.includes(day))).toEqual([])
+  expect(read.events.filter(({ startTime }) => startTime)).toEqual([])
+  expect(read.listed).toBe(0)
+})
+
 it('takes it from the one post that has it', async () => {
   const read = await readPosts((at) => [
     `${topics[at]}`,
     at === 1 ? `date: ${shifted(at, 1)}\nevent_date: ${days[at]}` : `date: ${days[at]}`,
   ])
 
-  expect(read.days).toEqual(days)
+  expect(read).toMatchObject({ days, listed: 0 })
 })
 
 it.each([

@@ -409,16 +409,22 @@ describe('beside a list of meetings', () => {
 
       expect(titles).toEqual(['Kettles', 'Cups'])
       expect(JSON.stringify(all('text'))).toContain('Ana founded the club')
-      expect(said).toEqual([expect.stringContaining(`“${heading.split('# ').at(-1)}” stay text`)])
+      expect(said).toEqual([expect.stringContaining('These dates stay text')])
     },
   )
 
-  it.each(['Other sessions', '2019', 'Upcoming', 'Previous years', 'Special events\n\n### Outdoors'])(
+  it.each(['Other sessions', '2019', 'Upcoming', 'Previous years', 'Archive', 'Special events\n\n### Outdoors'])(
     'those under “%s” are meetings too',
     async (heading) => {
       expect((await readBeside(heading)).titles).toHaveLength(4)
     },
   )
+
+  it('they also stay text if the meetings are sections', async () => {
+    const sections = '### 2024-01-09 Kettles\n\nHot.\n\n### 2024-02-13 Cups\n\nThin.'
+
+    expect((await read('Meetings', `${sections}\n\n## History\n\n${others}`)).titles).toEqual(['Kettles', 'Cups'])
+  })
 
   it('all are meetings if no heading says where those are', async () => {
     expect((await readBeside('What we brewed', 'What we tasted')).titles).toHaveLength(4)
