@@ -86,17 +86,19 @@ it('says of a past event whether its notes are published', () => {
   expect(shown('2030-01-02', true, 'cancelled')).toBe('Canceled')
 })
 
-it('says of a draft that its date has passed, and then promises no RSVPs', () => {
-  const event = { id: 'e', slug: 'chat', status: 'draft', mode: 'in-person' } as ManagedEvent
+it('says of a draft that its date has passed, or with guests that it didn’t happen, and then promises no RSVPs', () => {
   const action = async () => null as never
-  const shown = (past: boolean) =>
-    words(
+  const shown = (past: boolean, parties: object[] = []) => {
+    const event = { id: 'e', slug: 'chat', status: 'draft', mode: 'in-person', parties } as ManagedEvent
+    return words(
       createElement(EventStatusNotice, { event, past, actions: { publish: action, restore: action }, restoring: null }),
     )
+  }
 
   expect(shown(false)).toContain('people can RSVP')
-  expect(shown(true)).toContain('Its date has passed')
+  expect(shown(true)).toMatch(/This is a draft.*Its date has passed/)
   expect(shown(true)).not.toContain('RSVP')
+  expect(shown(true, [{ state: 'going', rsvps: 1, people: 1 }])).toContain('This event didn’t happen')
 })
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
