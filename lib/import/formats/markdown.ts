@@ -9,7 +9,7 @@ import {
   parseDocument,
   sectionsIn,
 } from '#lib/import/markdown/parse-into-sections'
-import { emptyPasscodeColumns } from '#lib/import/markdown/passcode-columns'
+import { emptyPasscodeColumns, withTabbedPasscodesAsTable } from '#lib/import/markdown/passcode-columns'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { dateOfFile, findMeetings, type Meetings, meetingWords } from '#lib/import/sets/meeting-dates'
 import { formatMegabytes, limits, textKindLabels } from '#lib/import/view'
@@ -172,7 +172,7 @@ export async function readMarkdown(text: string, reading: ReaderContext, chosen?
   const isReadme = chosen ? chosen === 'community' : isNamedReadme(reading.file)
   if (isReadme) checkItemCount(text.match(rowWithLeadingDate)?.length ?? 0, 'event', reading.file)
 
-  const document = await parseDocument(text, reading, siteSectionOfHeading)
+  const document = await parseDocument(withTabbedPasscodesAsTable(text), reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
   const as = chosen ?? reading.decided.kind ?? (await guessTextKind(document, meetings))
   // A README's reader does this itself, after it has given each row's passcode to its guests.

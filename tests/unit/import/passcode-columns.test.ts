@@ -15,6 +15,11 @@ it.each([
     'calls.md',
     '# Our calls\n\n| | |\n| - | - |\n| Group | Passcodes |\n| Readers | kettle |\n',
   ],
+  [
+    'a text with tabs',
+    'calls.txt',
+    'Our calls\r\n\r\nTwo groups meet.\r\nGroup\tPasscode\r\nReaders\tkettle\r\nWriters\tteapot\r\n',
+  ],
   ['an HTML page', 'calls.html', `<h1>Our calls</h1><p>Two groups meet.</p>${html}`],
   ['a list of links', 'links.md', `# Links\n\n| Link | Passcode |\n| - | - |\n${links}`],
   [
