@@ -39,6 +39,7 @@ import {
   settingsFile,
   succeeds,
   unfinishedDeployFolder,
+  uploadedBackupName,
 } from '#lib/cli/setup/system'
 import { isPortFree } from '#lib/db/embedded/port'
 import type { Env } from '#lib/env'
@@ -131,7 +132,8 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
 
 /** The backup of a first deploy. It also counts if someone finishes that deploy by hand. */
 function findUploadedBackup(): string | undefined {
-  return [join(unfinishedDeployFolder, 'community.backup.gz')].find(existsSync)
+  const file = join(unfinishedDeployFolder, uploadedBackupName)
+  return existsSync(file) ? file : undefined
 }
 
 function domainOf({ siteUrl }: Env): string {

@@ -12,6 +12,7 @@ export const serviceDataFolder = '/var/lib/quorum'
 
 /** Marks a first deploy that hasn't finished, and holds its backup (lib/cli/ssh/install.sh). */
 export const unfinishedDeployFolder = '/var/lib/quorum-deploy/unfinished'
+export const uploadedBackupName = 'community.backup.gz'
 
 export const isClone = home === root
 

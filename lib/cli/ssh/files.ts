@@ -5,28 +5,29 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { type RunResult, runChildProgram } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
 import type { Flags } from '#lib/cli/setup/questions'
+import { uploadedBackupName } from '#lib/cli/setup/system'
 import { verifyBackup } from '#lib/db/backup/restore'
 import { siteModeOf } from '#lib/env'
 import { npm } from '../bootstrap/npm.mjs'
 
 // The files that deploy uploads, under the names that install.sh expects.
 
-const backupName = 'community.backup.gz'
-
 /** Copies the laptop's files that flags of `setup` name. */
 export async function addNamedFiles(folder: string, flags: Flags): Promise<void> {
   const named = {
-    [backupName]: flags.backup,
+    [uploadedBackupName]: flags.backup,
     'smtp-password': flags['smtp-password-file'],
     'settings.env': process.env.QUORUM_ENV_FILE,
   }
 
   for (const [name, path] of Object.entries(named)) {
     if (path === undefined) continue
-    if (!statSync(typedPath(path), { throwIfNoEntry: false })?.isFile())
-      throw new Refusal(`There is no file ${typedPath(path)} on this computer.`)
 
-    copyFileSync(typedPath(path), join(folder, name))
+    const file = typedPath(path)
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile())
+      throw new Refusal(`There is no file ${file} on this computer.`)
+
+    copyFileSync(file, join(folder, name))
   }
 
   if (flags.backup) await verifyBackup(typedPath(flags.backup))
@@ -51,7 +52,7 @@ export async function readLaptopStage(): Promise<string | null> {
 }
 
 export function addCommunity(folder: string): Promise<void> {
-  return keepOnlyFile(join(folder, backupName), (to) => runOnLaptopSite('backup', to))
+  return keepOnlyFile(join(folder, uploadedBackupName), (to) => runOnLaptopSite('backup', to))
 }
 
 const laptopData = () => dataFolder(siteModeOf(process.env))

@@ -38,10 +38,7 @@ export async function updateSeries(
   series: Partial<SeriesRow & { skipped: string[] }>,
   now: Date,
 ): Promise<Series> {
-  return tx.series.update({
-    where: { id },
-    data: { ...series, revision: { increment: 1 }, updatedAt: now },
-  })
+  return tx.series.update({ where: { id }, data: { ...series, revision: { increment: 1 }, updatedAt: now } })
 }
 
 /** Saves a series' skipped dates that have no event row. A skipped event is marked in its own row (`skippedFrom`). */

@@ -1,3 +1,5 @@
+import { fold } from '#lib/unicode'
+
 // Not translated in this file: what organizers type in the site's languages, in lower case and without accents.
 
 const undecided = [
@@ -29,8 +31,7 @@ const namesPlace = new RegExp(`\\b(?:${wordsForPlace})\\b`)
 
 /** The parts of a place between commas, brackets and dashes, each as plain words. */
 function partsOf(place: string): string[] {
-  const plain = place.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
-  return plain
+  return fold(place)
     .split(/[,;()]| [-–—] /)
     .map((part) => part.replace(/[^\p{L}\p{N}]+/gu, ' ').trim())
     .filter(Boolean)
