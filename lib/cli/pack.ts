@@ -4,6 +4,7 @@ import { basename, dirname, join, posix } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { addFolder, archiveOf, type Files } from '#lib/cli/package/archive'
+import { type ImportAliases, importAliases, pathOfAlias } from '#lib/cli/package/import-aliases'
 import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
 import { readSourceCommit } from '#lib/cli/package/source-commit'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
@@ -28,6 +29,13 @@ const excludedPackageFiles = [
 const excludedBuildFiles =
   /\.map$|\.nft\.json$|^\/(?:cache|diagnostics|types|trace[\w-]*|quorum-users|quorum-compiled|node_modules)$/
 
+/** The aliases of the folders that are packed. Their files become JavaScript. */
+const packedAliases: ImportAliases = Object.fromEntries(
+  Object.entries(importAliases)
+    .filter(([, target]) => /^\.\/(?:lib|prisma)\//.test(target))
+    .map(([alias, target]) => [alias, target.replace(/\.ts$/, '.js')]),
+)
+
 await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
@@ -35,8 +43,7 @@ await runCommand(async (lifecycle) => {
   for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml,po,pot}', { cwd: root }))
     addSourceFileToPackage(files, path)
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }
-  const imports = { '#lib/*': './lib/*.js', '#prisma/*': './prisma/*.js' }
-  const manifest = { name: 'quorum-site', version, private: true, type: 'module', imports }
+  const manifest = { name: 'quorum-site', version, private: true, type: 'module', imports: packedAliases }
   files.set('package.json', Buffer.from(JSON.stringify(manifest)))
   const links = symlinksOf(build)
   const note: PackageMetadata = { build, links, ...readSourceCommit() }
@@ -98,7 +105,7 @@ function withImportedFiles(files: Files, paths: string[]): Set<string> {
   const found = new Set(paths)
   for (const path of found)
     for (const name of importsOf(files.get(path)))
-      if (name.startsWith('#')) found.add(`${name.slice(1)}.js`)
+      if (name.startsWith('#')) found.add(pathOfAlias(name, packedAliases))
       else if (name.startsWith('.')) found.add(posix.join(posix.dirname(path), name))
   return found
 }

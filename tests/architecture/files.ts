@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
+import { pathOfAlias } from '#lib/cli/package/import-aliases'
 
 /** A file of the repository, with its path from the root. */
 export type Source = { path: string; text: string }
@@ -47,6 +48,5 @@ export function lazyImportsOf({ path, text }: Source): string[] {
 
 function resolve(path: string, specifier: string): string {
   if (specifier.startsWith('.')) return normalize(join(dirname(path), specifier))
-  if (!specifier.startsWith('#')) return specifier
-  return /\.tsx?$/.test(specifier) ? specifier.slice(1) : `${specifier.slice(1)}.ts`
+  return specifier.startsWith('#') ? pathOfAlias(specifier) : specifier
 }

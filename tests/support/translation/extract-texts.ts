@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { createItem, createPoFile, type PoItem, parsePo, stringifyPo } from 'pofile-ts'
+import { pathOfAlias } from '#lib/cli/package/import-aliases'
 import { languages } from '#lib/language'
 import { type Area, areaOfPath, areas } from '#lib/translation/areas'
 import { catalogFileOf } from '#lib/translation/catalogs'
@@ -10,8 +11,8 @@ import { type SourceFile, translationCallsIn } from './source-texts.ts'
 function importedPathsOf({ path, nodes }: SourceFile): string[] {
   return nodes.flatMap(({ source, importKind, exportKind }) => {
     const name = (importKind ?? exportKind) === 'type' ? '' : (source?.value ?? '')
-    const found = name.startsWith('#') ? name.slice(1) : name.startsWith('.') && posix.join(posix.dirname(path), name)
-    return found ? [found, `${found}.ts`] : []
+    if (name.startsWith('#')) return pathOfAlias(name)
+    return name.startsWith('.') ? posix.join(posix.dirname(path), name) : []
   })
 }
 
