@@ -137,7 +137,7 @@ describe('the checks', () => {
     ['lib/http/handler/handle-json-route.ts', "import { getSite } from '../../site/queries.ts'"],
     ['lib/http/handler/handle-json-route.ts', "import { Button } from '#components/ui/button.tsx'"],
     ['lib/db/client.ts', "import { currentContext } from '../http/request-context.ts'"],
-    ['lib/jobs/worker.ts', "import { workers } from '../wire.ts'"],
+    ['lib/jobs/worker.ts', "import { workers } from '#domains/wire'"],
     ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/community/factories'"],
     ['lib/cli/seed.ts', "import { anEvent } from '#tests/support/community/factories'"],
   ])('refuse an import in %s: %s', (path, line) => expect(importing(path, line)).toHaveLength(1))

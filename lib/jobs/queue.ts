@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { makeRetriesDue } from '#lib/db/job-queue-sql'
 
-/** The tasks and their payloads. lib/wire.ts registers the function for each. */
+/** The tasks and their payloads. lib/domains/wire.ts registers the function for each. */
 export type Tasks = {
   'send-mail': { mailId: string }
   'board-closed': { boardId: string }

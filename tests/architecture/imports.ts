@@ -32,7 +32,7 @@ export function placeOf(path: string): Place | null {
 
 /** What is wrong with the location of a file in lib/; null if it is fine. */
 export function misplacedFileProblem(path: string): string | null {
-  if (!path.startsWith('lib/') || kernel.test(path) || path === 'lib/wire.ts' || path.startsWith('lib/cli/'))
+  if (!path.startsWith('lib/') || kernel.test(path) || path === 'lib/domains/wire.ts' || path.startsWith('lib/cli/'))
     return null
   const place = placeOf(path)
   if (!place) return `${path} belongs neither to a domain nor to the kernel`
@@ -76,7 +76,7 @@ function fromApp(from: Source, { target, typeOnly, names }: Import, read: (path:
   if (!target.startsWith('lib/')) return null
   const room = placeOf(target)?.room
   if (isClient(from) && !typeOnly && !isPure(target)) return 'does not run in a browser'
-  if (notForApp.test(target) || target === 'lib/wire.ts') return 'app must use queries and commands'
+  if (notForApp.test(target) || target === 'lib/domains/wire.ts') return 'app must use queries and commands'
   if (room === 'store' || room === 'mail' || room === 'inner') return `app must not import a ${room} file`
   const sql = room === 'subject' ? names.filter((name) => firstParameter(name, read(target)) === 'tx') : []
   return sql.length > 0 ? `app must not import functions that take tx: ${sql.join(', ')}` : null
@@ -99,8 +99,9 @@ function fromComponent(path: string, { target, typeOnly }: Import): string | nul
 
 function fromLib(path: string, to: Import, read: (path: string) => string): string | null {
   const { target } = to
-  if (path === 'lib/wire.ts' || path.startsWith('lib/cli/')) return null
-  if (target === 'lib/wire.ts' || target.startsWith('lib/cli/')) return 'only lib/wire.ts and cli may import this'
+  if (path === 'lib/domains/wire.ts' || path.startsWith('lib/cli/')) return null
+  if (target === 'lib/domains/wire.ts' || target.startsWith('lib/cli/'))
+    return 'only lib/domains/wire.ts and cli may import this'
   if (path.startsWith('lib/db/') && target.startsWith('lib/http/')) return 'the database must not depend on HTTP'
   if (path.startsWith('lib/auth/') && target.startsWith('lib/http/')) return 'auth must not depend on HTTP'
   const from = placeOf(path)

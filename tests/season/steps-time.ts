@@ -1,7 +1,7 @@
 import fc from 'fast-check'
+import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
-import { workers } from '#lib/wire'
 import { hasStarted, isJoinOpen } from '#tests/season/meetings'
 import { advance, settle, step } from '#tests/season/step'
 import { isOver, type World } from '#tests/season/world'

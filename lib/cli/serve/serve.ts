@@ -110,7 +110,7 @@ export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWork
 export async function startJobWorker(): Promise<{ stop(): Promise<void> }> {
   const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
     import('#lib/jobs/worker'),
-    import('#lib/wire'),
+    import('#domains/wire'),
     import('#lib/mail/transport'),
     import('#lib/mail/send'),
   ])

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { workers } from '#domains/wire'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -7,7 +8,6 @@ import { addGuest, approveGuest, removeGuest } from '#lib/events/guests/commands
 import { getEvent, getRsvpLinkPageData } from '#lib/events/pages/queries'
 import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { workers } from '#lib/wire'
 import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import { getOutdatedMails, previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
@@ -21,7 +22,6 @@ import type { SeatChoices } from '#lib/events/seats-and-waitlist/commands-seat-o
 import { saveVenue } from '#lib/events/venue/venue'
 import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
-import { workers } from '#lib/wire'
 import { invitations } from '#tests/integration/support/invitations'
 import { deliver, mailbox } from '#tests/integration/support/mails'
 import { aMember, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { workers } from '#domains/wire'
 import { type Member, visitor } from '#lib/auth/actor'
 import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
@@ -14,7 +15,6 @@ import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/event
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import type { EventPageView } from '#lib/events/view'
 import { deleteOwnAccount } from '#lib/privacy/commands'
-import { workers } from '#lib/wire'
 import { deliver, mailbox, outbox, queued } from '#tests/integration/support/mails'
 import { aMember, anEvent, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -9,7 +10,6 @@ import {
   submitConductReport,
 } from '#lib/people/conduct-reports'
 import { reportAnswer, reportBody } from '#lib/people/schema-conduct-reports'
-import { workers } from '#lib/wire'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 

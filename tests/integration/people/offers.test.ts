@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
@@ -10,7 +11,6 @@ import { getOffer, getOfferConfirmationPageData, getOffers } from '#lib/people/o
 import { offerTokenScope } from '#lib/people/offers/rules'
 import { type OfferInput, offerBody } from '#lib/people/offers/schema'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { workers } from '#lib/wire'
 import { deliver, type Message, mailbox, outbox, queued } from '#tests/integration/support/mails'
 import { aMember, aPerson, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 

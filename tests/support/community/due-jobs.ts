@@ -1,6 +1,6 @@
+import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import type { TaskName } from '#lib/jobs/queue'
-import { workers } from '#lib/wire'
 
 /** Runs the jobs that are due, and those that they enqueue, one by one in the worker's order. A job that fails throws. */
 export async function runDueJobs(until?: Date): Promise<void> {
