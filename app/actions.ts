@@ -1,10 +1,10 @@
 'use server'
 
 import { type FormState, formValues } from '#components/organize/form-state.ts'
+import { setActionDone } from '#domains/notes/action-items/action-items'
+import { actionChange } from '#domains/notes/action-items/rules'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
-import { setActionDone } from '#lib/notes/action-items/action-items'
-import { actionChange } from '#lib/notes/action-items/rules'
 
 /**
  * Checks off or reopens an action item. Doesn't refresh the page, so a checked item stays listed and can be reopened.

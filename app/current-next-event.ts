@@ -1,5 +1,5 @@
 import { cache } from 'react'
-import { getNextEvent } from '#lib/events/pages/queries'
+import { getNextEvent } from '#domains/events/pages/queries'
 import { currentActor } from '#lib/http/current-request'
 
 /** The next event, read once per request for both a page and its metadata. */

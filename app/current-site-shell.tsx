@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SiteShell } from '#components/layout/site-shell.tsx'
+import { currentSite } from '#domains/site/cached-settings'
 import { currentActor, currentTheme } from '#lib/http/current-request'
-import { currentSite } from '#lib/site/cached-settings'
 
 /** The site's header and footer around a page, for whoever makes this request. */
 export async function CurrentSiteShell({ children }: { children: ReactNode }): Promise<ReactNode> {

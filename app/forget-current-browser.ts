@@ -1,5 +1,5 @@
 import { cookies } from 'next/headers'
-import { forgetBrowser } from '#lib/people/forget-browser'
+import { forgetBrowser } from '#domains/people/forget-browser'
 
 /** `forgetBrowser` for a server action, which can't send Set-Cookie lines itself. */
 export async function forgetCurrentBrowser(): Promise<void> {

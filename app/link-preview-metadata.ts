@@ -7,13 +7,13 @@ import {
 } from '#components/events/link-preview-content.ts'
 import { linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
+import { coverSpecOf, type EventWithCover } from '#domains/events/pictures/view'
+import { type EventPageView, type EventView, eventDescriptionExcerptOf, isPast } from '#domains/events/view'
+import type { TopicPage } from '#domains/notes/topics/view'
+import { excerptOf, type NotesView, topicTitlesOf } from '#domains/notes/view'
+import { isMembersOnly, type SiteView } from '#domains/site/view'
 import { formatDate, formatEventTime, isFarAhead } from '#lib/date-format'
-import { coverSpecOf, type EventWithCover } from '#lib/events/pictures/view'
-import { type EventPageView, type EventView, eventDescriptionExcerptOf, isPast } from '#lib/events/view'
-import type { TopicPage } from '#lib/notes/topics/view'
-import { excerptOf, type NotesView, topicTitlesOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 // The words and the picture that a chat shows for a link. Chats keep a picture by its address, so the address has a

@@ -1,8 +1,8 @@
 import type { MetadataRoute } from 'next'
 import { connection } from 'next/server'
+import { currentSite } from '#domains/site/cached-settings'
+import { siteNameWithSampleSuffix } from '#domains/site/queries'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
-import { siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /**
  * The web app manifest, which lets phones add the site to the home screen with the community's name. Android then lists

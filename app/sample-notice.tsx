@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { currentSite } from '#domains/site/cached-settings'
+import { isSampleCommunity } from '#domains/site/queries'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
-import { isSampleCommunity } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 
 /** A banner that says the site shows sample data. On localhost, it links to starting a real community. */

@@ -107,34 +107,34 @@ describe('the checks', () => {
     importsOf(source(path, line)).flatMap((one) => checkImport(source(path, line), one, () => imported) ?? [])
 
   it.each([
-    ['app/x/page.tsx', "import { a } from '#lib/events/store'"],
+    ['app/x/page.tsx', "import { a } from '#domains/events/store'"],
     ['app/x/page.tsx', "import { db } from '#lib/db/client'"],
-    ['app/x/page.tsx', "import { a } from '#lib/board/write/run-batch'"],
+    ['app/x/page.tsx', "import { a } from '#domains/board/write/run-batch'"],
     ['app/x/page.tsx', "import { a } from '../y/actions'"],
-    ['app/x/error.tsx', "'use client'\nimport { a } from '#lib/events/queries'"],
+    ['app/x/error.tsx', "'use client'\nimport { a } from '#domains/events/queries'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from 'node:fs'"],
     ['components/ui/a.tsx', "import { a } from '#components/events/seat-availability.tsx'"],
-    ['components/ui/a.tsx', "import { a } from '#lib/events/view'"],
+    ['components/ui/a.tsx', "import { a } from '#domains/events/view'"],
     ['components/events/a.tsx', "import { a } from '#components/notes/notes-list.tsx'"],
-    ['components/events/a.tsx', "import { getEvent } from '#lib/events/queries'"],
+    ['components/events/a.tsx', "import { getEvent } from '#domains/events/queries'"],
     ['components/events/a.tsx', "import { headers } from 'next/headers'"],
-    ['components/events/a.tsx', "import type { Row } from '#lib/events/store'"],
-    ['lib/events/rules.ts', "import { newId } from '../db/client.ts'"],
-    ['lib/events/rules.ts', "import { createHash } from 'node:crypto'"],
-    ['lib/events/commands.ts', "import { proposeForMember } from '../board/commands.ts'"],
-    ['lib/events/commands.ts', "import type { BoardView } from '../board/view.ts'"],
-    ['lib/events/commands.ts', "import * as people from '../people/store.ts'"],
-    ['lib/events/store.ts', "import { lockPerson } from '../people/store.ts'"],
-    ['lib/events/store.ts', "import { createEvent } from './commands.ts'"],
-    ['lib/board/rules/votes.ts', "import { decide } from '../decide/decide.ts'"],
-    ['lib/board/store/read.ts', "import { runOrder } from '../commands.ts'"],
-    ['lib/events/rules.ts', "import type { EventPatch } from '#lib/events/edit/schema'"],
-    ['lib/events/venue/venue.ts', "import type { Guest } from '#lib/events/rsvp/commands'"],
-    ['lib/notes/text/rules.ts', "import { getNotes } from '#lib/notes/queries'"],
+    ['components/events/a.tsx', "import type { Row } from '#domains/events/store'"],
+    ['lib/domains/events/rules.ts', "import { newId } from '../../db/client.ts'"],
+    ['lib/domains/events/rules.ts', "import { createHash } from 'node:crypto'"],
+    ['lib/domains/events/commands.ts', "import { proposeForMember } from '../board/commands.ts'"],
+    ['lib/domains/events/commands.ts', "import type { BoardView } from '../board/view.ts'"],
+    ['lib/domains/events/commands.ts', "import * as people from '../people/store.ts'"],
+    ['lib/domains/events/store.ts', "import { lockPerson } from '../people/store.ts'"],
+    ['lib/domains/events/store.ts', "import { createEvent } from './commands.ts'"],
+    ['lib/domains/board/rules/votes.ts', "import { decide } from '../decide/decide.ts'"],
+    ['lib/domains/board/store/read.ts', "import { runOrder } from '../commands.ts'"],
+    ['lib/domains/events/rules.ts', "import type { EventPatch } from '#domains/events/edit/schema'"],
+    ['lib/domains/events/venue/venue.ts', "import type { Guest } from '#domains/events/rsvp/commands'"],
+    ['lib/domains/notes/text/rules.ts', "import { getNotes } from '#domains/notes/queries'"],
     ['lib/auth/session.ts', "import { currentContext } from '#lib/http/request-context'"],
-    ['lib/people/commands.ts', "import { sendQueuedMail } from '../mail/send.ts'"],
-    ['lib/events/commands.ts', "import { site } from '#prisma/seed/site'"],
-    ['lib/http/handler/handle-json-route.ts', "import { getSite } from '../../site/queries.ts'"],
+    ['lib/domains/people/commands.ts', "import { sendQueuedMail } from '../mail/send.ts'"],
+    ['lib/domains/events/commands.ts', "import { site } from '#prisma/seed/site'"],
+    ['lib/http/handler/handle-json-route.ts', "import { getSite } from '#domains/site/queries'"],
     ['lib/http/handler/handle-json-route.ts', "import { Button } from '#components/ui/button.tsx'"],
     ['lib/db/client.ts', "import { currentContext } from '../http/request-context.ts'"],
     ['lib/jobs/worker.ts', "import { workers } from '#domains/wire'"],
@@ -144,33 +144,37 @@ describe('the checks', () => {
 
   it('allow functions of other domains only if they take tx', () => {
     const line = "import { lockPerson } from '../people/store.ts'"
-    expect(importing('lib/events/commands.ts', line, 'export async function lockPerson(tx: Tx, id: string)')).toEqual(
+    expect(
+      importing('lib/domains/events/commands.ts', line, 'export async function lockPerson(tx: Tx, id: string)'),
+    ).toEqual([])
+    expect(importing('lib/domains/events/commands.ts', line, 'export async function lockPerson(\n  tx: Tx,\n')).toEqual(
       [],
     )
-    expect(importing('lib/events/commands.ts', line, 'export async function lockPerson(\n  tx: Tx,\n')).toEqual([])
-    expect(importing('lib/events/commands.ts', line, 'export async function lockPerson(id: string)')).toHaveLength(1)
+    expect(
+      importing('lib/domains/events/commands.ts', line, 'export async function lockPerson(id: string)'),
+    ).toHaveLength(1)
   })
 
   it.each([
-    ['lib/events/commands.ts', 'reports', 'getReport', 'actor: Actor', 0],
-    ['lib/events/commands.ts', 'reports', 'countReaders', '_actor: Actor', 0],
-    ['lib/events/commands.ts', 'reports', 'answerReport', 'actor: Actor', 1],
-    ['lib/events/commands.ts', 'reports', 'getReport', 'id: string', 1],
-    ['lib/events/commands.ts', 'commands', 'getReport', 'actor: Actor', 1],
+    ['lib/domains/events/commands.ts', 'reports', 'getReport', 'actor: Actor', 0],
+    ['lib/domains/events/commands.ts', 'reports', 'countReaders', '_actor: Actor', 0],
+    ['lib/domains/events/commands.ts', 'reports', 'answerReport', 'actor: Actor', 1],
+    ['lib/domains/events/commands.ts', 'reports', 'getReport', 'id: string', 1],
+    ['lib/domains/events/commands.ts', 'commands', 'getReport', 'actor: Actor', 1],
     ['app/x/page.tsx', 'reports', 'getReport', 'actor: Actor', 0],
     ['app/x/page.tsx', 'reports', 'lockReport', 'tx: Tx', 1],
   ])('tell the functions of a subject file apart: %s imports from %s %s(%s)', (path, file, name, first, breaches) => {
-    const line = `import { ${name} } from '#lib/people/${file}'`
+    const line = `import { ${name} } from '#domains/people/${file}'`
     expect(importing(path, line, `export async function ${name}(${first})`)).toHaveLength(breaches)
   })
 
   it('recognize multi-line imports and type imports', () => {
     const text =
       "import {\n  a,\n  type B,\n} from './x.ts'\nimport { type C, type D } from './y.ts'\nexport type { E } from './z.ts'\n"
-    expect(importsOf(source('lib/site/view.ts', text))).toEqual([
-      { target: 'lib/site/x.ts', ours: true, typeOnly: false, names: ['a'] },
-      { target: 'lib/site/y.ts', ours: true, typeOnly: true, names: [] },
-      { target: 'lib/site/z.ts', ours: true, typeOnly: true, names: [] },
+    expect(importsOf(source('lib/domains/site/view.ts', text))).toEqual([
+      { target: 'lib/domains/site/x.ts', ours: true, typeOnly: false, names: ['a'] },
+      { target: 'lib/domains/site/y.ts', ours: true, typeOnly: true, names: [] },
+      { target: 'lib/domains/site/z.ts', ours: true, typeOnly: true, names: [] },
     ])
   })
 
@@ -200,19 +204,19 @@ describe('the checks', () => {
 
   it('refuse unknown file names', () => {
     for (const path of [
-      'lib/events/helpers.ts',
-      'lib/events/series/helpers.ts',
-      'lib/events/unlisted/store.ts',
+      'lib/domains/events/helpers.ts',
+      'lib/domains/events/series/helpers.ts',
+      'lib/domains/events/unlisted/store.ts',
       'lib/utils.ts',
       'lib/venues/store.ts',
-      'lib/people/utils.ts',
+      'lib/domains/people/utils.ts',
     ])
       expect(misplacedFileProblem(path), path).not.toBeNull()
     const known = [
-      'lib/events/rsvp/approval.ts',
-      'lib/events/commands.ts',
-      'lib/events/series/store.ts',
-      'lib/board/store/read.ts',
+      'lib/domains/events/rsvp/approval.ts',
+      'lib/domains/events/commands.ts',
+      'lib/domains/events/series/store.ts',
+      'lib/domains/board/store/read.ts',
     ]
     for (const path of [...known, 'lib/http/anything.ts']) expect(misplacedFileProblem(path), path).toBeNull()
     expect(topLevel.has('src')).toBe(false)
@@ -222,22 +226,26 @@ describe('the checks', () => {
     [check.unwrappedHandlers, 'app/api/x/route.ts', 'export async function GET() {}'],
     [check.unwrappedHandlers, 'app/api/x/route.ts', 'export const POST = withAuth(handle({}, work))'],
     [check.unwrappedHandlers, 'app/api/x/route.ts', "export { GET } from './other'"],
-    [check.impurities, 'lib/events/rules.ts', 'const now = Date.now()'],
-    [check.impurities, 'lib/board/model/state.ts', 'const now = new Date()'],
-    [check.impurities, 'lib/events/view.ts', 'if (process.env.X) Math.random()'],
-    [check.strayQueries, 'lib/events/rules.ts', 'await tx.rsvp.findUnique({})'],
+    [check.impurities, 'lib/domains/events/rules.ts', 'const now = Date.now()'],
+    [check.impurities, 'lib/domains/board/model/state.ts', 'const now = new Date()'],
+    [check.impurities, 'lib/domains/events/view.ts', 'if (process.env.X) Math.random()'],
+    [check.strayQueries, 'lib/domains/events/rules.ts', 'await tx.rsvp.findUnique({})'],
     [check.strayQueries, 'app/x/page.tsx', 'await db().$queryRaw`SELECT 1`'],
     [check.dangerousHtml, 'components/ui/a.tsx', '<p dangerouslySetInnerHTML={{ __html: text }} />'],
-    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '../db/client.ts'"],
-    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from './rsvp/store.ts'"],
-    [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '#lib/events/rules'"],
+    [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from '../db/client.ts'"],
+    [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from './rsvp/store.ts'"],
+    [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from '#domains/events/rules'"],
     [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
     [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
     [check.mocksWithoutReset, 'tests/unit/a.test.ts', "vi.mock('next/headers')"],
-    [check.comparedEnds, 'lib/events/rules.ts', 'if (now >= event.endsAt) return'],
-    [check.comparedEnds, 'lib/events/store.ts', 'WHERE e."endsAt" > clock_timestamp()'],
-    [check.comparedEnds, 'lib/events/store.ts', 'const where = { endsAt: { gt: now } }'],
-    [check.guestNames, 'lib/events/store.ts', 'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"'],
+    [check.comparedEnds, 'lib/domains/events/rules.ts', 'if (now >= event.endsAt) return'],
+    [check.comparedEnds, 'lib/domains/events/store.ts', 'WHERE e."endsAt" > clock_timestamp()'],
+    [check.comparedEnds, 'lib/domains/events/store.ts', 'const where = { endsAt: { gt: now } }'],
+    [
+      check.guestNames,
+      'lib/domains/events/store.ts',
+      'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"',
+    ],
     [check.maxLengthAttributes, 'components/ui/a.tsx', '<input maxLength={60} />'],
     [check.maxLengthAttributes, 'app/x/page.tsx', 'const props = { maxLength: 60 }'],
     [responsePatches, 'lib/http/gate/a.ts', 'answer.writeHead = () => answer'],
@@ -253,7 +261,7 @@ describe('the checks', () => {
     [pathPatterns, 'lib/http/a.ts', "new RegExp('^/organize')"],
     [pathPatterns, 'lib/http/a.ts', "path.endsWith('/picture.png')"],
     [pathPatterns, 'components/ui/a.ts', "url.startsWith('/api/boards/')"],
-    [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
+    [check.barrels, 'lib/domains/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 
   const inSql = (condition: string) =>
@@ -297,7 +305,7 @@ describe('the checks', () => {
     'function f(event: { status: string }) {}',
     'type Row = { status: string; overAt: Date }',
   ])('refuse a filter on an event’s status: %s', (text) =>
-    expect(ownEventFilters(source('lib/events/store.ts', text))).toHaveLength(1),
+    expect(ownEventFilters(source('lib/domains/events/store.ts', text))).toHaveLength(1),
   )
 
   it.each([
@@ -325,12 +333,12 @@ describe('the checks', () => {
     "type NotesStatus = 'draft' | 'published'",
     "// event.status !== 'draft'",
   ])('accept the statuses of other things, and changes: %s', (text) =>
-    expect(ownEventFilters(source('lib/events/store.ts', text))).toEqual([]),
+    expect(ownEventFilters(source('lib/domains/events/store.ts', text))).toEqual([]),
   )
 
   it('accept valid code', () => {
     const handlers = 'export const dynamic = 1\nexport const GET = handle({}, work)\nexport const POST = handleForm(\n'
     expect(check.unwrappedHandlers(source('app/api/x/route.ts', handlers))).toEqual([])
-    expect(check.impurities(source('lib/events/rules.ts', '// Date.now()\nnew Date(0)'))).toEqual([])
+    expect(check.impurities(source('lib/domains/events/rules.ts', '// Date.now()\nnew Date(0)'))).toEqual([])
   })
 })

@@ -1,5 +1,5 @@
+import { getPublicCalendar } from '#domains/events/calendar/feeds'
 import { visitor } from '#lib/auth/actor'
-import { getPublicCalendar } from '#lib/events/calendar/feeds'
 import { feedResponse } from '#lib/http/feed-response'
 
 /** The iCalendar feed of all public events. */

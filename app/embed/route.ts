@@ -1,9 +1,9 @@
+import { getUpcomingEvents } from '#domains/events/lists/queries'
+import { embeddedEventCount, renderEmbedPage } from '#domains/events/lists/view-embed'
+import { getSite, siteNameWithSampleSuffix } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { getUpcomingEvents } from '#lib/events/lists/queries'
-import { embeddedEventCount, renderEmbedPage } from '#lib/events/lists/view-embed'
 import { feedResponse } from '#lib/http/feed-response'
-import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /** The next events, for an iframe on another site. It is a route and not a page, so that it has no scripts. */
 export function GET(request: Request): Promise<Response> {

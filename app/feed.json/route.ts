@@ -1,8 +1,8 @@
+import { getFeed } from '#domains/notes/feeds/queries'
+import { toJsonFeed } from '#domains/notes/feeds/view'
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'
-import { getFeed } from '#lib/notes/feeds/queries'
-import { toJsonFeed } from '#lib/notes/feeds/view'
 import { paths } from '#lib/paths'
 
 export function GET(request: Request): Promise<Response> {

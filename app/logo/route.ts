@@ -1,8 +1,8 @@
+import { convertPictureToPngOrJpeg } from '#domains/site/pictures/queries'
+import { getLogo } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
-import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
-import { getLogo } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 
 const copyKinds = ['icon', 'app', 'banner'] as const

@@ -3,19 +3,19 @@ import { redirect } from 'next/navigation'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type Conflict, parseInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { currentActor } from '#lib/http/current-request'
-import { parse } from '#lib/http/handler/parse-with-schema'
-import { runAction } from '#lib/http/run-server-action'
 import {
   clearAutosaves,
   getTextVersion,
   mergeTypedWithSavedText,
   previewText,
   restoreVersion,
-} from '#lib/notes/editing/autosave-and-history'
-import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/editing/rules'
+} from '#domains/notes/editing/autosave-and-history'
+import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#domains/notes/editing/rules'
+import { compareTexts, mergeListFields } from '#domains/site/rules-text-versions'
+import { currentActor } from '#lib/http/current-request'
+import { parse } from '#lib/http/handler/parse-with-schema'
+import { runAction } from '#lib/http/run-server-action'
 import { type Failure, ok, type Result } from '#lib/result'
-import { compareTexts, mergeListFields } from '#lib/site/rules-text-versions'
 
 // Helpers shared by the server actions that edit notes and library pages.
 

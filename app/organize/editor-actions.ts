@@ -4,13 +4,18 @@ import type { Root } from 'hast'
 import type { z } from 'zod'
 import type { LinkCompletion } from '#components/editor/editor-actions.tsx'
 import { formValues } from '#components/organize/form-state.ts'
+import {
+  autosaveText,
+  listLinkSuggestions,
+  previewText,
+  uploadPicture,
+} from '#domains/notes/editing/autosave-and-history'
+import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from '#domains/notes/editing/rules'
+import { readUploadedPicture } from '#domains/site/pictures/queries'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
-import { autosaveText, listLinkSuggestions, previewText, uploadPicture } from '#lib/notes/editing/autosave-and-history'
-import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from '#lib/notes/editing/rules'
 import type { Result } from '#lib/result'
-import { readUploadedPicture } from '#lib/site/pictures/queries'
 
 function runEditorCommand<S extends z.ZodType, T>(
   form: FormData,

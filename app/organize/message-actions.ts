@@ -3,10 +3,10 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { cancelScheduledMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
-import { getMessage } from '#lib/events/messages/queries'
-import { messageBody, messageRef } from '#lib/events/messages/schema'
-import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
+import { cancelScheduledMessage, saveOrSendPreviewedMessage } from '#domains/events/messages/commands'
+import { getMessage } from '#domains/events/messages/queries'
+import { messageBody, messageRef } from '#domains/events/messages/schema'
+import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.

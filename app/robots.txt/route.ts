@@ -1,8 +1,8 @@
+import { getIsOutsider } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'
 import { paths } from '#lib/paths'
-import { getIsOutsider } from '#lib/site/queries'
 
 // Generate robots.txt per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'

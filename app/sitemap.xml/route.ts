@@ -1,7 +1,7 @@
+import { getSitemap } from '#domains/notes/feeds/queries'
+import { toSitemap } from '#domains/notes/feeds/view'
 import { visitor } from '#lib/auth/actor'
 import { feedResponse } from '#lib/http/feed-response'
-import { getSitemap } from '#lib/notes/feeds/queries'
-import { toSitemap } from '#lib/notes/feeds/view'
 
 // Generate the sitemap per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'

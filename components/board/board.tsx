@@ -30,7 +30,7 @@ import { useLinkTarget } from '#components/board/topics/use-link-target.ts'
 import { useScrollToAddedTopic } from '#components/board/topics/use-scroll-to-added-topic.ts'
 import { useAutomaticDoneMark } from '#components/board/voting/use-voting.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
-import type { Earlier } from '#lib/board/view/topic-origin'
+import type { Earlier } from '#domains/board/view/topic-origin'
 import { BoardNotices } from './board-notices.tsx'
 
 const useClosedSummaryModule = createLazyModuleHook(

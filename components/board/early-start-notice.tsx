@@ -5,8 +5,8 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { meetingOpensAt } from '#domains/events/rules-meeting-time'
 import { formatMonthAndDay, formatTime } from '#lib/date-format'
-import { meetingOpensAt } from '#lib/events/rules-meeting-time'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -2,7 +2,7 @@
 
 import type { Root } from 'hast'
 import { createContext, type ReactNode, use } from 'react'
-import type { TextRef } from '#lib/notes/editing/rules'
+import type { TextRef } from '#domains/notes/editing/rules'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 

@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
-import type { Merge } from '#lib/notes/editing/autosave-and-history'
-import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-text-versions'
+import type { Merge } from '#domains/notes/editing/autosave-and-history'
+import type { DiffBlock, TextHistory, VersionItem } from '#domains/site/rules-text-versions'
 
 /** What the server returns to the editor of notes or a library page. A successful save redirects instead. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, EditorView } from '@codemirror/view'
-import { findNameRanges } from '#lib/notes/text/rules-find-person-names'
+import { findNameRanges } from '#domains/notes/text/rules-find-person-names'
 import { t } from '#lib/translation/t'
 
 const theme = EditorView.theme({

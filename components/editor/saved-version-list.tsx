@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
-import type { TextHistory, VersionItem } from '#lib/site/rules-text-versions'
+import type { TextHistory, VersionItem } from '#domains/site/rules-text-versions'
 import { t } from '#lib/translation/t'
 
 export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {

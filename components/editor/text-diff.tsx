@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import type { DiffBlock } from '#lib/site/rules-text-versions'
+import type { DiffBlock } from '#domains/site/rules-text-versions'
 import { tLater } from '#lib/translation/t'
 
 const blockStyles = {

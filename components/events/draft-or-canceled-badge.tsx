@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
-import type { EventStatus } from '#lib/events/rules-status'
+import type { EventStatus } from '#domains/events/rules-status'
 import { t } from '#lib/translation/t'
 
 export function DraftOrCanceledBadge({ status }: { status: EventStatus }): ReactNode {

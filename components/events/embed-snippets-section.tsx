@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
-import { embedSnippets } from '#lib/events/lists/view-embed'
+import { embedSnippets } from '#domains/events/lists/view-embed'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

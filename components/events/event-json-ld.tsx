@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { JsonLd } from '#components/ui/json-ld.tsx'
+import { isPlaceUndecided } from '#domains/events/venue/rules'
+import { type EventPageView, eventDescriptionExcerptOf } from '#domains/events/view'
+import { isMembersOnly, type SiteView } from '#domains/site/view'
 import { formatWithOffset, localDateOf } from '#lib/dates'
-import { isPlaceUndecided } from '#lib/events/venue/rules'
-import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import { isMembersOnly, type SiteView } from '#lib/site/view'
 import { comma } from '#lib/unicode'
 
 // Not translated in this file: the vocabulary of schema.org.

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import type { EventView } from '#lib/events/view'
+import type { EventView } from '#domains/events/view'
 import { directionOf } from '#lib/unicode'
 import { CoverTint, EventCover } from './event-cover.tsx'
 

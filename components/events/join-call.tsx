@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { Joiner } from '#lib/events/meeting-links/api'
+import type { Joiner } from '#domains/events/meeting-links/api'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'

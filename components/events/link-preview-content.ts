@@ -1,9 +1,9 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
+import { isFull, rsvpCountText, seatsLeftLabelOrEmpty } from '#domains/events/seats-and-waitlist/view'
+import { type EventView, modeLabel } from '#domains/events/view'
+import { accentShades } from '#domains/site/rules-accent-color'
+import type { SiteView } from '#domains/site/view'
 import { formatDate, formatDay, formatTime, formatUpcomingDay, withZoneName } from '#lib/date-format'
-import { isFull, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats-and-waitlist/view'
-import { type EventView, modeLabel } from '#lib/events/view'
-import { accentShades } from '#lib/site/rules-accent-color'
-import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 type PreviewEvent = Pick<

@@ -1,5 +1,5 @@
-import type { EventMode } from '#lib/events/schema'
-import { formatPastPlace, formatShortPlace } from '#lib/events/view'
+import type { EventMode } from '#domains/events/schema'
+import { formatPastPlace, formatShortPlace } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 
 /** A place up to its first comma. A house number stays with its street, as in "Av. Paulista, 1578 - Bela Vista". */

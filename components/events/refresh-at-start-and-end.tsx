@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { isMeetingTime, nextMeetingChangeAt } from '#lib/events/rules-meeting-time'
-import type { EventView } from '#lib/events/view'
+import { isMeetingTime, nextMeetingChangeAt } from '#domains/events/rules-meeting-time'
+import type { EventView } from '#domains/events/view'
 import { EventTimeWatcher } from './event-time-watcher.tsx'
 
 type Props = { event: Pick<EventView, 'slug' | 'status' | 'startsAt' | 'overAt' | 'hasTime'>; isOutsider: boolean }

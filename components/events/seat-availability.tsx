@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
-import { seatModes } from '#lib/events/schema'
-import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats-and-waitlist/view'
-import { modeNames, type Pools, type PoolView } from '#lib/events/view'
+import { seatModes } from '#domains/events/schema'
+import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#domains/events/seats-and-waitlist/view'
+import { modeNames, type Pools, type PoolView } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
-import type { EventWithCover } from '#lib/events/pictures/view'
-import type { EventStatus } from '#lib/events/rules-status'
+import type { EventWithCover } from '#domains/events/pictures/view'
+import type { EventStatus } from '#domains/events/rules-status'
 import { EventCover } from './event-cover.tsx'
 
 type Props = { event: EventWithCover; status: EventStatus; children: ReactNode }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
+import { type PictureView, srcsetOf } from '#domains/site/pictures/rules'
 
 type Props = {
   picture: PictureView

@@ -1,5 +1,5 @@
 import { pageAnswers } from '#components/ui/refresh-while-online.ts'
-import type { EventView } from '#lib/events/view'
+import type { EventView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 
 /**

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { WayToRsvpPage } from '#lib/events/meeting-links/api'
+import type { WayToRsvpPage } from '#domains/events/meeting-links/api'
 import { t } from '#lib/translation/t'
 import { EmailMyLinkButton } from './email-my-link-button.tsx'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Avatar } from '#components/ui/avatar.tsx'
-import type { WithRow } from '#lib/events/rules-with'
+import type { WithRow } from '#domains/events/rules-with'
 import { t } from '#lib/translation/t'
 
 /** An event's speakers, co-hosts and sponsors. Pictures are not cropped, since some are logos. */

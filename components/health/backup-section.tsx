@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import type { BackupStatus } from '#domains/health/queries'
 import { formatTimestamp } from '#lib/date-format'
-import type { BackupStatus } from '#lib/health/queries'
 import { t } from '#lib/translation/t'
 
 export function BackupSection({ daily, hasCopyTarget, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { Problem } from '#lib/health/rules'
+import type { Problem } from '#domains/health/rules'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

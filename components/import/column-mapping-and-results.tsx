@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { outcomes } from '#lib/import/planned-item-types'
+import { outcomes } from '#domains/import/planned-item-types'
 import {
   type ColumnChoice,
   columnKinds,
@@ -9,7 +9,7 @@ import {
   maxListedRows,
   outcomeLabels,
   type Report,
-} from '#lib/import/view'
+} from '#domains/import/view'
 import { t } from '#lib/translation/t'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 

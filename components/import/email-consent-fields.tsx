@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { NewMemberHint } from '#components/people/new-member-hint.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
-import type { ImportOptions } from '#lib/import/schema'
+import type { ImportOptions } from '#domains/import/schema'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 

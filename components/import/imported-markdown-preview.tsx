@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Markdown, NewTabLink } from '#components/ui/markdown.tsx'
-import type { ReportText } from '#lib/import/view'
+import type { ReportText } from '#domains/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Renders one Markdown text of an imported item as the site will show it. */

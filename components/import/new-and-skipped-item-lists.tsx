@@ -1,5 +1,5 @@
 import { lazy, type ReactNode, Suspense, useState } from 'react'
-import { outcomes } from '#lib/import/planned-item-types'
+import { outcomes } from '#domains/import/planned-item-types'
 import {
   formatFileAndLine,
   formatItemCount,
@@ -8,7 +8,7 @@ import {
   outcomeLabels,
   type Report,
   type ReportItem,
-} from '#lib/import/view'
+} from '#domains/import/view'
 import { t } from '#lib/translation/t'
 import { formatNumber, withLabel } from '#lib/wording'
 

@@ -1,5 +1,5 @@
-import type { ImportOptions } from '#lib/import/schema'
-import { maxBytes, type Progress, progressType, type Report, tooManyBytes } from '#lib/import/view'
+import type { ImportOptions } from '#domains/import/schema'
+import { maxBytes, type Progress, progressType, type Report, tooManyBytes } from '#domains/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'

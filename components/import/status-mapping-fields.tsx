@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react'
 import { Checkbox, Select } from '#components/ui/field.tsx'
-import type { Meaning } from '#lib/import/planned-item-types'
+import type { Meaning } from '#domains/import/planned-item-types'
 import {
   anyDate,
   anyOther,
@@ -8,7 +8,7 @@ import {
   type StatusColumn,
   type StatusDecision,
   type StatusValue,
-} from '#lib/import/view'
+} from '#domains/import/view'
 import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 

@@ -5,9 +5,9 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { FormSource } from '#domains/people/subscriptions/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
-import type { FormSource } from '#lib/people/subscriptions/view'
 import { t } from '#lib/translation/t'
 
 /** Subscribing is the main thing to do on its own page, and on a home page without an event. */

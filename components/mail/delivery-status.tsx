@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { MailDelivery } from '#domains/mail/queries'
 import { perLanguage } from '#lib/language'
-import type { MailDelivery } from '#lib/mail/queries'
 import { t } from '#lib/translation/t'
 
 const statusNotices = perLanguage(

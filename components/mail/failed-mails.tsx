@@ -7,8 +7,8 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, Table } from '#components/ui/table.tsx'
+import type { FailedMail } from '#domains/mail/queries'
 import { zoneName } from '#lib/date-format'
-import type { FailedMail } from '#lib/mail/queries'
 import { t, tIn } from '#lib/translation/t'
 
 type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { InboundStatus as Status } from '#lib/mail/rules-inbound'
+import type { InboundStatus as Status } from '#domains/mail/rules-inbound'
 import { t } from '#lib/translation/t'
 
 /** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */

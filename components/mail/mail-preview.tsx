@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
-import type { RenderedMail } from '#lib/mail/payload-and-template-types'
+import type { RenderedMail } from '#domains/mail/payload-and-template-types'
 import { t } from '#lib/translation/t'
 
 type Props = { mail: Pick<RenderedMail, 'subject' | 'html'>; live?: boolean; children?: ReactNode }

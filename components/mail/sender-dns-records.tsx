@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { SenderRecord } from '#lib/mail/rules'
+import type { SenderRecord } from '#domains/mail/rules'
 
 type Props = { from: string; host: string | null; records: readonly SenderRecord[] }
 

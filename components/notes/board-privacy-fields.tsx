@@ -9,7 +9,7 @@ import {
 } from '#components/site/board-settings-checkboxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
-import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
+import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { t } from '#lib/translation/t'
 import { useFormData } from './use-form-data.ts'
 

@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/organize/form-state.ts'
-import type { Privacy } from '#lib/board/model/state'
+import type { Privacy } from '#domains/board/model/state'
 
 /**
  * Returns the privacy settings that the editor changed in the form. The others are left out, since a moderator may have

@@ -8,13 +8,13 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { perLanguage } from '#lib/language'
 import {
   type MissingItem,
   makeItemInNotesTest,
   textOfMissingItem,
   withMissingItems,
-} from '#lib/notes/text/rules-missing-board-items'
+} from '#domains/notes/text/rules-missing-board-items'
+import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { joinWithAnd } from '#lib/wording'

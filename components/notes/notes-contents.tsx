@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { topicMinutesText } from '#components/ui/topic-minutes.ts'
-import { notesOutlineOf } from '#lib/notes/topics/view-outline'
+import { notesOutlineOf } from '#domains/notes/topics/view-outline'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

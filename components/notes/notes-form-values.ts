@@ -1,8 +1,8 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
+import type { NotesForEditor } from '#domains/notes/view'
 import { perLanguage } from '#lib/language'
 import { pictureMarkdown } from '#lib/markdown/links'
-import type { NotesForEditor } from '#lib/notes/view'
 import { t } from '#lib/translation/t'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */

@@ -2,8 +2,8 @@ import type { Element, Root } from 'hast'
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { Markdown } from '#components/ui/markdown.tsx'
-import type { NotesPart } from '#lib/notes/topics/view-group-blocks-by-label'
-import { labelOfPart, type ShownPart, shownPartsOf } from '#lib/notes/topics/view-shown-parts'
+import type { NotesPart } from '#domains/notes/topics/view-group-blocks-by-label'
+import { labelOfPart, type ShownPart, shownPartsOf } from '#domains/notes/topics/view-shown-parts'
 
 export const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 

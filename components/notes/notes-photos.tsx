@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
+import { type PictureView, srcsetOf } from '#domains/site/pictures/rules'
 import { t } from '#lib/translation/t'
 
 /** An event's photos, kept small so that 24 don't push the notes away. Each links to its full size. */

@@ -6,7 +6,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { NotesForEditor } from '#lib/notes/view'
+import type { NotesForEditor } from '#domains/notes/view'
 import { t } from '#lib/translation/t'
 
 // What the page of the notes shows while the event's board is open.

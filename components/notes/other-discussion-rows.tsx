@@ -1,8 +1,12 @@
 import type { ReactNode } from 'react'
 import { MarkdownLink } from '#components/ui/markdown.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import {
+  discussionPathOf,
+  type OtherDiscussion,
+  type OtherDiscussions,
+} from '#domains/notes/topics/view-other-discussions'
 import { formatDayBeside } from '#lib/date-format'
-import { discussionPathOf, type OtherDiscussion, type OtherDiscussions } from '#lib/notes/topics/view-other-discussions'
 import { tIn } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import { LabeledPart } from './notes-parts.tsx'

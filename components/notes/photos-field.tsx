@@ -6,8 +6,8 @@ import { pictureTypes, usePictureUpload } from '#components/editor/use-picture-u
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, fieldId, HintAndErrors, TextArea } from '#components/ui/field.tsx'
+import type { TextRef } from '#domains/notes/editing/rules'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
-import type { TextRef } from '#lib/notes/editing/rules'
 import { maxPhotoAltLength, tooLongMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
 

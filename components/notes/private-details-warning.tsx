@@ -3,7 +3,7 @@
 import { type ReactNode, useDeferredValue, useState } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
-import { findPrivateDetails } from '#lib/notes/text/rules-find-private-details'
+import { findPrivateDetails } from '#domains/notes/text/rules-find-private-details'
 import { t } from '#lib/translation/t'
 import { useFormData } from './use-form-data.ts'
 

@@ -2,8 +2,14 @@ import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { CountDots, maxDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
-import { type OtherDiscussions, withLaterDiscussions } from '#lib/notes/topics/view-other-discussions'
-import { type Chapter, factsTextOf, notesOutlineOf, type TopicFacts, topicBodyOf } from '#lib/notes/topics/view-outline'
+import { type OtherDiscussions, withLaterDiscussions } from '#domains/notes/topics/view-other-discussions'
+import {
+  type Chapter,
+  factsTextOf,
+  notesOutlineOf,
+  type TopicFacts,
+  topicBodyOf,
+} from '#domains/notes/topics/view-outline'
 import { t } from '#lib/translation/t'
 import { NotesParts, rootOf } from './notes-parts.tsx'
 import { OtherDiscussionRows } from './other-discussion-rows.tsx'

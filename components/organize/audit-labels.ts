@@ -1,6 +1,6 @@
+import { isOfferState, offerStateNames } from '#domains/people/offers/view'
+import type { AuditRow, AuditSubject } from '#domains/site/schema-audit'
 import { perLanguage } from '#lib/language'
-import { isOfferState, offerStateNames } from '#lib/people/offers/view'
-import type { AuditRow, AuditSubject } from '#lib/site/schema-audit'
 import { t, tIn } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 

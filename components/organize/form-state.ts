@@ -1,4 +1,4 @@
-import type { Confirmation } from '#lib/events/changes/view'
+import type { Confirmation } from '#domains/events/changes/view'
 import type { Failure } from '#lib/result'
 
 export type FormValues = Record<string, string>

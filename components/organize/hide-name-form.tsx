@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { ManagedPerson } from '#lib/people/manage/view'
+import type { ManagedPerson } from '#domains/people/manage/view'
 import { t } from '#lib/translation/t'
 import type { FormAction } from './form-state.ts'
 import { SingleButtonForm } from './single-button-form.tsx'

@@ -1,5 +1,5 @@
+import type { MailKind } from '#domains/mail/payload-and-template-types'
 import { perLanguage } from '#lib/language'
-import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { t } from '#lib/translation/t'
 
 const mailKindLabels = perLanguage(

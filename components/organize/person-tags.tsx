@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { ManagedPerson } from '#lib/people/manage/view'
+import type { ManagedPerson } from '#domains/people/manage/view'
 import { t } from '#lib/translation/t'
 import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import type { FieldProps } from '#components/ui/field.tsx'
-import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
+import { maxPictureBytes, pictureTooLarge } from '#domains/site/pictures/rules'
 import { t } from '#lib/translation/t'
 
 type Props = FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }

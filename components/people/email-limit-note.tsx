@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { maxMailsPerHour } from '#lib/mail/rules-hourly-limit'
+import { maxMailsPerHour } from '#domains/mail/rules-hourly-limit'
 import { t } from '#lib/translation/t'
 
 /**

@@ -6,16 +6,16 @@ import { SubscriptionOrigin } from '#components/people/subscriptions/subscriptio
 import { Badge } from '#components/ui/badge.tsx'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatTimestamp } from '#lib/date-format'
-import { perLanguage } from '#lib/language'
-import { paths } from '#lib/paths'
 import {
   type ListedPerson,
   type PeopleFilter,
   type PeopleQuery,
   type PeopleSort,
   showsSubscriptions,
-} from '#lib/people/manage/view'
+} from '#domains/people/manage/view'
+import { formatTimestamp } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 import { formatNumber, withLabel } from '#lib/wording'
 

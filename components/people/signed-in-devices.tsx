@@ -4,8 +4,8 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
+import type { SessionView } from '#domains/people/account/view'
 import { formatMonthAndDay, formatTime } from '#lib/date-format'
-import type { SessionView } from '#lib/people/account/view'
 import { t } from '#lib/translation/t'
 
 type Action = (form: FormData) => Promise<void>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { keptBackups } from '#lib/privacy/rules-retention'
+import { keptBackups } from '#domains/privacy/rules-retention'
 import { t } from '#lib/translation/t'
 
 export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {

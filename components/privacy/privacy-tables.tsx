@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Table } from '#components/ui/table.tsx'
-import { formatRetention, type RetentionRule } from '#lib/privacy/rules-retention'
-import type { KnownCookie } from '#lib/privacy/view'
+import { formatRetention, type RetentionRule } from '#domains/privacy/rules-retention'
+import type { KnownCookie } from '#domains/privacy/view'
 import { t } from '#lib/translation/t'
 
 /** The table of data that is deleted automatically, and when. The cleanup job uses the same retention rules. */

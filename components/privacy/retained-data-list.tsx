@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { StoredData } from '#lib/privacy/rules-data-kept-after-deletion'
+import type { StoredData } from '#domains/privacy/rules-data-kept-after-deletion'
 
 export function RetainedDataList({ lasting }: { lasting: readonly Pick<StoredData, 'what'>[] }): ReactNode {
   return (

@@ -1,4 +1,4 @@
-import type { LibraryKind } from '#lib/resources/library/view-library'
+import type { LibraryKind } from '#domains/resources/library/view-library'
 import { t } from '#lib/translation/t'
 
 /** Such as “All 31 tools”. Each kind has a whole text, because “all” changes with the noun in other languages. */

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { BrokenLink } from '#domains/resources/mentions/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import type { BrokenLink } from '#lib/resources/mentions/view'
 import { t } from '#lib/translation/t'
 import { withLabel } from '#lib/wording'
 

@@ -7,7 +7,7 @@ import {
   libraryKindOrder,
   libraryKinds,
   librarySorts,
-} from '#lib/resources/library/view-library'
+} from '#domains/resources/library/view-library'
 import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import type { LibraryMenu } from './library-menus.tsx'

@@ -1,8 +1,12 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
+import {
+  type ResourceFieldName,
+  resourceFieldsAsText,
+  type SavedResource,
+} from '#domains/resources/library/rules-fields'
+import type { EntryForEditor } from '#domains/resources/library/view-library-page'
 import { perLanguage } from '#lib/language'
-import { type ResourceFieldName, resourceFieldsAsText, type SavedResource } from '#lib/resources/library/rules-fields'
-import type { EntryForEditor } from '#lib/resources/library/view-library-page'
 import { t } from '#lib/translation/t'
 
 /** The form’s values for a library page. Sources and questions are one per line. */

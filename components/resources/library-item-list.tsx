@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/library/view-library'
-import { minutesToRead } from '#lib/resources/library/view-library-page'
+import { itemKindName, itemPath, type LibraryItem } from '#domains/resources/library/view-library'
+import { minutesToRead } from '#domains/resources/library/view-library-page'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

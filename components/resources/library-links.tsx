@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { IconListRow } from '#components/search/icon-list-row.tsx'
-import { resourceKindOf, resourceKinds } from '#lib/resources/library/view'
-import { entryKinds, isEntryKind } from '#lib/resources/library/view-library-page'
-import { type LibraryLink, linkTargetPathOf } from '#lib/resources/mentions/view'
+import { resourceKindOf, resourceKinds } from '#domains/resources/library/view'
+import { entryKinds, isEntryKind } from '#domains/resources/library/view-library-page'
+import { type LibraryLink, linkTargetPathOf } from '#domains/resources/mentions/view'
 
 function itemTypeLabelOf({ kind, type }: LibraryLink): string | null {
   if (kind === 'page') return isEntryKind(type) ? entryKinds()[type] : null

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { LinkReport } from '#domains/resources/link-check/view'
 import { paths } from '#lib/paths'
-import type { LinkReport } from '#lib/resources/link-check/view'
 import { t } from '#lib/translation/t'
 
 type Props = { checks: Pick<LinkReport, 'dead' | 'unknown'>; broken: { links: readonly unknown[]; hasMore: boolean } }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { ShelfItems } from '#lib/resources/library/view-library'
+import type { ShelfItems } from '#domains/resources/library/view-library'
 import { LibraryItemList } from './library-item-list.tsx'
 
 type Props = { shelf: ShelfItems; all: { href: string; text: string }; as?: 'h3' | 'h4' }

@@ -3,8 +3,8 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { SuggestionFolder } from '#domains/resources/suggestions/rules'
 import { paths } from '#lib/paths'
-import type { SuggestionFolder } from '#lib/resources/suggestions/rules'
 import { t, tIn } from '#lib/translation/t'
 
 type ButtonsProps = { folder?: string; count: number; decide: FormAction }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { TableOfContentsItems } from '#lib/resources/library/view-library-page'
+import type { TableOfContentsItems } from '#domains/resources/library/view-library-page'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

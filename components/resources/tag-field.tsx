@@ -5,7 +5,7 @@ import { Chips } from '#components/ui/chip.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { setControlValue } from '#components/ui/form-draft-storage.ts'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { tagChoicesFor } from '#lib/resources/tags/view-choices'
+import { tagChoicesFor } from '#domains/resources/tags/view-choices'
 import { t } from '#lib/translation/t'
 
 type Props = Omit<FieldProps, 'label' | 'optional'> & {

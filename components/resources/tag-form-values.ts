@@ -1,6 +1,6 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { curveStages, parseAdoptionStage, type TagView } from '#lib/resources/tags/view'
+import { curveStages, parseAdoptionStage, type TagView } from '#domains/resources/tags/view'
 import { t, tIn } from '#lib/translation/t'
 
 export function tagFormValuesOf({ key, name, definition, source, stage, revision }: TagView): FormValues {

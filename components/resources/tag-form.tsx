@@ -9,7 +9,7 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { curveStages, stageOrder } from '#lib/resources/tags/view'
+import { curveStages, stageOrder } from '#domains/resources/tags/view'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 

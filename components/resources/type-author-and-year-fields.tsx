@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { useForm } from '#components/organize/use-form.ts'
 import { Select, TextInput } from '#components/ui/field.tsx'
-import { resourceKindOrder, resourceKinds } from '#lib/resources/library/view'
+import { resourceKindOrder, resourceKinds } from '#domains/resources/library/view'
 import { t } from '#lib/translation/t'
 
 type Props = Pick<ReturnType<typeof useForm>, 'field' | 'typed'>

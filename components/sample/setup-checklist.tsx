@@ -7,9 +7,9 @@ import { Icon } from '#components/ui/icon.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { FirstSteps } from '#domains/sample/setup-checklist'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import type { FirstSteps } from '#lib/sample/setup-checklist'
 import { t, tIn } from '#lib/translation/t'
 
 const steps = perLanguage(

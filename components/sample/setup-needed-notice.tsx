@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { SiteStage } from '#domains/site/view'
 import { paths } from '#lib/paths'
-import type { SiteStage } from '#lib/site/view'
 
 export function SetupNeededNotice({ stage }: { stage: SiteStage }): ReactNode {
   if (stage !== 'empty') return null

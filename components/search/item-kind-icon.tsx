@@ -22,8 +22,8 @@ import {
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import type { ResourceKind } from '#lib/resources/library/view'
-import type { ItemKind } from '#lib/search/rules-searchable-kinds'
+import type { ResourceKind } from '#domains/resources/library/view'
+import type { ItemKind } from '#domains/search/rules-searchable-kinds'
 
 export type IconKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
 

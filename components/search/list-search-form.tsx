@@ -3,7 +3,7 @@ import { Button } from '#components/ui/button.tsx'
 import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { Link } from '#components/ui/link.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { Filter } from '#lib/search/queries'
+import type { Filter } from '#domains/search/queries'
 import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
 import { t } from '#lib/translation/t'
 

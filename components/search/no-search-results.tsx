@@ -4,9 +4,9 @@ import { Chip, Chips } from '#components/ui/chip.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { toTopicTitle } from '#domains/resources/mentions/view'
+import { withoutFilters } from '#domains/search/rules-query'
 import { paths } from '#lib/paths'
-import { toTopicTitle } from '#lib/resources/mentions/view'
-import { withoutFilters } from '#lib/search/rules-query'
 import { t } from '#lib/translation/t'
 
 type Props = {

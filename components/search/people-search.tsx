@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
+import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#domains/people/manage/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/manage/view'
 import { t } from '#lib/translation/t'
 import { ListSearchForm } from './list-search-form.tsx'
 

@@ -1,8 +1,8 @@
 'use client'
 
 import { useEffect, useState } from 'react'
+import type { SearchAnswer, SearchResult } from '#domains/search/schema'
 import { paths } from '#lib/paths'
-import type { SearchAnswer, SearchResult } from '#lib/search/schema'
 
 const debounceMs = 200
 const maxSuggestions = 8

@@ -5,7 +5,7 @@ import { setFieldValue, watchField } from '#components/editor/set-and-watch-fiel
 import { buttonClass } from '#components/ui/button-class.ts'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
-import { accentCssVariablesOf, defaultAccent } from '#lib/site/rules-accent-color'
+import { accentCssVariablesOf, defaultAccent } from '#domains/site/rules-accent-color'
 import { t } from '#lib/translation/t'
 
 const swatches = () => [

@@ -5,9 +5,9 @@ import { type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { type SiteAccess, siteAccesses } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { type SiteAccess, siteAccesses } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const accessLabels = perLanguage(

@@ -1,8 +1,8 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
+import type { Admission } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
-import type { Admission } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { boardCheckboxes, notesHiddenHintOf } from './board-settings-checkboxes.ts'
 

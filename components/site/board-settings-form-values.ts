@@ -1,5 +1,5 @@
-import { defaultThumbVoteSeconds, formatTimeboxes } from '#lib/site/rules-timeboxes'
-import type { BoardDefaults } from '#lib/site/view'
+import { defaultThumbVoteSeconds, formatTimeboxes } from '#domains/site/rules-timeboxes'
+import type { BoardDefaults } from '#domains/site/view'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
 
 /** The form's values for board settings. `ladder` has a topic's first timebox, and `extensions` the later ones. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { fieldId } from '#components/ui/field.tsx'
+import type { SiteTextKey } from '#domains/site/view'
 import { paths } from '#lib/paths'
-import type { SiteTextKey } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { settingsFormScope } from './settings-form-values.ts'
 

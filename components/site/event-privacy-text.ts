@@ -1,4 +1,4 @@
-import type { Privacy } from '#lib/board/model/state'
+import type { Privacy } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 export const chathamHouseText = (): string => t('Chatham House: share what was said, but not who said it.')

@@ -3,9 +3,9 @@ import { Avatars } from '#components/ui/avatar.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { SiteView } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import type { SiteView } from '#lib/site/view'
 
 const hostSeparator = perLanguage((language) => {
   // Spanish has "e" instead of "y" before the sound of an i.

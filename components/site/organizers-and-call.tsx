@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import type { SiteTexts } from '#lib/site/view'
+import type { SiteTexts } from '#domains/site/view'
 import { t } from '#lib/translation/t'
 import { GetInvolvedSection } from './get-involved-section.tsx'
 import { SiteMarkdown } from './site-markdown.tsx'

@@ -5,8 +5,8 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { CellNote, Table } from '#components/ui/table.tsx'
+import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#domains/site/webhooks/view'
 import { perLanguage } from '#lib/language'
-import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#lib/site/webhooks/view'
 import { t, tIn } from '#lib/translation/t'
 
 const states = perLanguage(() => ({

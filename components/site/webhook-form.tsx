@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { formatLabels, webhookFormats, webhookKindLabel, webhookKinds } from '#lib/site/webhooks/view'
+import { formatLabels, webhookFormats, webhookKindLabel, webhookKinds } from '#domains/site/webhooks/view'
 import { t } from '#lib/translation/t'
 
 export function WebhookForm({ action }: { action: FormAction }): ReactNode {

@@ -6,7 +6,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { formatLabels, truncateWebhookUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
+import { formatLabels, truncateWebhookUrl, type WebhookView, webhookKindLabel } from '#domains/site/webhooks/view'
 import { t } from '#lib/translation/t'
 
 type Props = { webhooks: readonly WebhookView[]; test: FormAction; remove: FormAction }

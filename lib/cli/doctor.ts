@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util'
+import { senderAddressOf } from '#domains/mail/rules'
 import { checkBackupCopy, checkNewestBackup } from '#lib/cli/checks/backups'
 import { checkCertificate, checkMailServer, checkPublicAddress, readSiteHealth } from '#lib/cli/checks/connections'
 import { checkDkim, checkDmarc, checkDomainRecord, checkSpf, newResolver } from '#lib/cli/checks/dns'
@@ -9,7 +10,6 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { runCommand } from '#lib/cli/command/steps'
 import { otherSiteHint, readEnvOrThrow } from '#lib/cli/serve/site'
 import type { Env } from '#lib/env'
-import { senderAddressOf } from '#lib/mail/rules'
 import { settingProblemsOf } from '../env-rules.mjs'
 import { readSystemdUnit } from './bootstrap/settings.mjs'
 

@@ -18,7 +18,7 @@ await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle, { translates: true })
-  const { exportToFolder } = await import('#lib/export/community/commands')
+  const { exportToFolder } = await import('#domains/export/community/commands')
   const stopped = new AbortController()
   // On SIGINT or SIGTERM, abort the export and wait until it has removed its partial files.
   const { saving } = await lifecycle.open(
@@ -30,7 +30,7 @@ await runCommand(async (lifecycle) => {
   const saved = await lifecycle.open(() => saving)
   if (!saved.ok) throw new Refusal(saved.failure.message)
 
-  const { websiteFolders } = await import('#lib/export/community/view-export-files')
+  const { websiteFolders } = await import('#domains/export/community/view-export-files')
   const isPublic = existsSync(join(folder, websiteFolders.public))
   const homePage = join(folder, isPublic ? websiteFolders.public : websiteFolders.members, 'index.html')
   printStep(`${saved.value.toLocaleString('en-US')} files are exported. Open ${homePage}`)

@@ -1,5 +1,5 @@
-import { type Disagreement, outcomes } from '#lib/import/planned-item-types'
-import type { ImportOptions } from '#lib/import/schema'
+import { type Disagreement, outcomes } from '#domains/import/planned-item-types'
+import type { ImportOptions } from '#domains/import/schema'
 import {
   columnKinds,
   columnLabels,
@@ -12,7 +12,7 @@ import {
   outcomeLabels,
   type Report,
   type SetRow,
-} from '#lib/import/view'
+} from '#domains/import/view'
 import { truncateText } from '#lib/text'
 import { inLanguage } from '#lib/translation/catalogs'
 import { quoted } from './bootstrap/command-line.mjs'

@@ -1,17 +1,17 @@
 import { basename } from 'node:path'
 import { parseArgs } from 'node:util'
+import { readFilesIntoPlan } from '#domains/import/content/read-files-into-plan'
+import { reportOf } from '#domains/import/content/report'
+import { openPath } from '#domains/import/files/open-upload-or-path'
+import type { LocatedFailure } from '#domains/import/files/unreadable-file-errors'
+import type { Problem, Source } from '#domains/import/planned-item-types'
+import { type ImportOptions, importOptions } from '#domains/import/schema'
+import { columnKinds, type Progress, type Report } from '#domains/import/view'
 import { formatCliCommand, home, root, typedPath } from '#lib/cli/command/data-folder'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
 import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { isId } from '#lib/ids'
-import { readFilesIntoPlan } from '#lib/import/content/read-files-into-plan'
-import { reportOf } from '#lib/import/content/report'
-import { openPath } from '#lib/import/files/open-upload-or-path'
-import type { LocatedFailure } from '#lib/import/files/unreadable-file-errors'
-import type { Problem, Source } from '#lib/import/planned-item-types'
-import { type ImportOptions, importOptions } from '#lib/import/schema'
-import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { formatImportReport, meansOptionHint, openChoicesOf, optionHints } from './import-report.ts'
 
@@ -134,11 +134,11 @@ async function runImportOnSite(
   requireExistingSite(await checkEnvironment())
   await lifecycle.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
   const env = await openDatabase(lifecycle)
-  const { findEventBySlug } = await import('#lib/events/store')
+  const { findEventBySlug } = await import('#domains/events/store')
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id
   if (event !== undefined && !eventId)
     throw new Refusal(`There is no event “${event}”. Use its id, or the last part of its page's address.`)
-  const { importOpenedFiles: importSource } = await import('#lib/import/run/commands')
+  const { importOpenedFiles: importSource } = await import('#domains/import/run/commands')
   const report = await importSource(null, source, { ...options, eventId }, progressPrinter())
   if (report.ok && !options.dryRun && env.mode === 'production') {
     const links = await (await import('#lib/db/links-to-local-site')).describeLinksToLocalSite(env)

@@ -21,7 +21,7 @@ await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle)
-  const { makeOrganizer } = await import('#lib/people/manage/commands-make-organizer')
+  const { makeOrganizer } = await import('#domains/people/manage/commands-make-organizer')
   const made = await lifecycle.open(() => makeOrganizer(address.data))
   if (!made.ok) throw new Refusal(made.failure.message)
   // Before the link, which scripts read from the last line.

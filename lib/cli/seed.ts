@@ -17,7 +17,7 @@ await runCommand(async (lifecycle) => {
   }
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle)
-  const { seedEmptySite, seedSample } = await import('#lib/sample/seed')
+  const { seedEmptySite, seedSample } = await import('#domains/sample/seed')
   await lifecycle.open(() => (name === undefined ? seedSample() : seedEmptySite(name)))
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })

@@ -11,7 +11,7 @@ import type { Tx } from './client.ts'
 // - A failure sets `run_at` to the later of now and `run_at`, plus exp(least(attempts, 10)) seconds.
 
 /**
- * A subquery for the queue's statistics (`QueueRow` in lib/health/store.ts). `oldest` ignores bulk jobs (priority above
+ * A subquery for the queue's statistics (`QueueRow` in lib/domains/health/store.ts). `oldest` ignores bulk jobs (priority above
  * 0), for which a long wait is normal.
  */
 export const queueStatsSql = `

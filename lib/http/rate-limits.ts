@@ -38,7 +38,7 @@ type Limit = keyof typeof requestsPerWindow
 const hour = 3_600
 /**
  * The rate-limit windows that aren't an hour long, in seconds. Guests who join a board count for a day, because they
- * keep their place and a board can fill up (lib/board/rules/limits.ts). Wrong admission codes count for only five minutes,
+ * keep their place and a board can fill up (lib/domains/board/rules/limits.ts). Wrong admission codes count for only five minutes,
  * so that one guesser doesn't lock out a whole Wi-Fi for long. That still allows too few guesses to find a code.
  */
 const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }

@@ -1,4 +1,4 @@
--- The filters of lib/events/rules-status.ts, for raw SQL and triggers. The planner replaces each call with its body, so indexes
+-- The filters of lib/domains/events/rules-status.ts, for raw SQL and triggers. The planner replaces each call with its body, so indexes
 -- apply. It can't if a function gets STRICT or SET, or reads `at` twice. Call them in the query that reads the event's row: a
 -- subquery would be handed the whole row.
 CREATE FUNCTION event_is_public(event "Event") RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$

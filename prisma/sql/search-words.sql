@@ -1,4 +1,4 @@
--- Turns text into the lexemes of the search index. lib/search/rules-words.ts does the same to queries.
+-- Turns text into the lexemes of the search index. lib/domains/search/rules-words.ts does the same to queries.
 
 -- Lower case, without accents and punctuation. It avoids the unaccent extension, which not every role may install.
 CREATE FUNCTION search_fold(given text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
@@ -165,7 +165,7 @@ CREATE FUNCTION search_when(VARIADIC days text[]) RETURNS tsvector LANGUAGE sql 
 $$;
 
 -- The titles and lines that a moderator has hidden on the board of an event. A line also counts without a label such as
--- "Takeaway:", which the text of a topic leaves out (lib/notes/topics/view-search-text.ts).
+-- "Takeaway:", which the text of a topic leaves out (lib/domains/notes/topics/view-search-text.ts).
 CREATE FUNCTION search_hidden(event_id uuid) RETURNS text[] LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
 DECLARE label text := '^(?:[☐☑] |[^:]{4,30}:\s+)';
 BEGIN

@@ -1,4 +1,4 @@
--- Makes open boards check a guest again whose seat or check-in has changed (lib/board/live/hub.ts).
+-- Makes open boards check a guest again whose seat or check-in has changed (lib/domains/board/live/hub.ts).
 CREATE FUNCTION seat_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM pg_notify('quorum_person', OLD."personId"::text)

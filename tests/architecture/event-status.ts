@@ -4,7 +4,7 @@ import { withoutComments } from '#tests/architecture/text'
 
 // Notes, pages, messages and RSVPs have statuses with the same names, so each check first finds out whose status it is.
 
-const definitions = ['lib/events/rules-status.ts', 'prisma/sql/event-filters.sql']
+const definitions = ['lib/domains/events/rules-status.ts', 'prisma/sql/event-filters.sql']
 const anyStatus = `['"](?:draft|published|cancelled)['"]`
 
 /** An event's status and the filters on it are defined once (rule 16). Returns one line for each other spelling. */

@@ -22,7 +22,7 @@ export type Place = { domain: Domain; room: FileKind | null }
 
 /** The domain and kind of a file; null for the kernel, the CLI and wire.ts. */
 export function placeOf(path: string): Place | null {
-  const [, folder, inner, name] = /^lib\/([a-z]+)\/(?:([a-z-]+)\/)?([a-z-]+)\.ts$/.exec(path) ?? []
+  const [, folder, inner, name] = /^lib\/domains\/([a-z]+)\/(?:([a-z-]+)\/)?([a-z-]+)\.ts$/.exec(path) ?? []
   const domain = domains.find((one) => one === folder)
   if (!domain || name === undefined) return null
   if (inner !== undefined && layerFolders[domain]) return { domain, room: layerFolders[domain][inner] ?? null }
@@ -59,7 +59,7 @@ function violationOf(from: Source, to: Import, read: (path: string) => string): 
   if (path.startsWith('tests/')) return null
   // The config files in the root folder set up the test runners.
   if (target.startsWith('tests/')) return path.includes('/') ? 'only tests may import tests' : null
-  if (target.startsWith('prisma/') && !/^(?:lib\/(?:sample|cli)|prisma)\//.test(path))
+  if (target.startsWith('prisma/') && !/^(?:lib\/(?:domains\/sample|cli)|prisma)\//.test(path))
     return 'only sample and cli may import seeds'
   if (path.startsWith('prisma/')) return target.startsWith('prisma/') ? null : 'seeds may import only seeds'
   if (path.startsWith('app/')) return fromApp(from, to, read)
@@ -124,7 +124,7 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
 }
 
 /** The folder of a file within its domain, or `.` for a loose file. */
-const folderOf = (path: string) => dirname(path).split('/')[2] ?? '.'
+const folderOf = (path: string) => dirname(path).split('/')[3] ?? '.'
 
 function importsLaterFolder(domain: Domain, path: string, target: string): boolean {
   const order = folderOrders[domain] ?? []

@@ -111,7 +111,7 @@ export const browserKernel =
  * Sending and mail queries are not included.
  */
 export const kernelLike =
-  /^lib\/(?:mail\/(?:outbox|payload-and-template-types|rules-kind-traits|render-html-and-text)|search\/store)\.ts$/
+  /^lib\/domains\/(?:mail\/(?:outbox|payload-and-template-types|rules-kind-traits|render-html-and-text)|search\/store)\.ts$/
 
 /** Parts of the kernel that app/ must not import; it uses queries and commands. */
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
@@ -124,21 +124,21 @@ export const exemptFiles = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
   /** These files validate or change an event's planned times, so they may compare `endsAt`. */
   plannedEnd: [
-    'lib/events/rules-event-row.ts',
-    'lib/events/changes/rules-reschedule-and-cancel.ts',
-    'lib/import/content/fit-to-site-limits.ts',
+    'lib/domains/events/rules-event-row.ts',
+    'lib/domains/events/changes/rules-reschedule-and-cancel.ts',
+    'lib/domains/import/content/fit-to-site-limits.ts',
   ],
   /** These files and folders set an event's status or show it in words, so they may compare it. Their queries may not. */
   eventStatusChanges: [
-    'lib/events/changes/',
-    'lib/events/edit/commands.ts',
-    'lib/events/series/commands.ts',
-    'lib/events/series/commands-end.ts',
-    'lib/import/content/commands.ts',
-    'lib/import/content/decide-items-to-import.ts',
-    'lib/import/content/match-and-write-events.ts',
-    'lib/import/content/merge-duplicate-meetings.ts',
-    'lib/import/content/report.ts',
+    'lib/domains/events/changes/',
+    'lib/domains/events/edit/commands.ts',
+    'lib/domains/events/series/commands.ts',
+    'lib/domains/events/series/commands-end.ts',
+    'lib/domains/import/content/commands.ts',
+    'lib/domains/import/content/decide-items-to-import.ts',
+    'lib/domains/import/content/match-and-write-events.ts',
+    'lib/domains/import/content/merge-duplicate-meetings.ts',
+    'lib/domains/import/content/report.ts',
     'components/events/overview/',
     'components/events/draft-or-canceled-badge.tsx',
     'components/events/rsvp/rsvp-card.tsx',
@@ -148,17 +148,17 @@ export const exemptFiles = {
   ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.
-    'lib/events/store-guest-names.ts',
+    'lib/domains/events/store-guest-names.ts',
     // Only organizers see these names.
-    'lib/export/community/store-private-data.ts',
-    'lib/events/changes/store-dependent-records.ts',
-    'lib/events/invitations/store-cant-make-it.ts',
-    'lib/events/invitations/store-invitees.ts',
+    'lib/domains/export/community/store-private-data.ts',
+    'lib/domains/events/changes/store-dependent-records.ts',
+    'lib/domains/events/invitations/store-cant-make-it.ts',
+    'lib/domains/events/invitations/store-invitees.ts',
     // People with a role, and the viewer's own name.
-    'lib/events/roles/store.ts',
-    'lib/board/store/identities.ts',
+    'lib/domains/events/roles/store.ts',
+    'lib/domains/board/store/identities.ts',
     // Compares a name, and returns none.
-    'lib/board/store/anonymize.ts',
+    'lib/domains/board/store/anonymize.ts',
   ],
 }
 
@@ -169,10 +169,10 @@ export const owners = {
   pathClasses: [
     'lib/path-classes.ts',
     // These check the form of a picture's address in what people send.
-    'lib/events/schema-with.ts',
+    'lib/domains/events/schema-with.ts',
     'lib/markdown/links.ts',
     // It reads the addresses of other sites.
-    'lib/import/calls/classify-video-call-url.ts',
+    'lib/domains/import/calls/classify-video-call-url.ts',
   ],
 }
 

@@ -81,7 +81,8 @@ export function mocksWithoutReset({ path, text }: Source): string[] {
 
 /** Only `overAt` says whether an event is over. On a board, `endsAt` is mostly that of a timer. */
 export function comparedEnds({ path, text }: Source): string[] {
-  if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || exemptFiles.plannedEnd.includes(path)) return []
+  if (!/^(?:app|components|lib)\/(?!(?:domains\/)?board\/)/.test(path) || exemptFiles.plannedEnd.includes(path))
+    return []
   const found = withoutComments(text).match(
     /\bendsAt"?\)? (?:[<>]=?|BETWEEN) | [<>]=? (?:new Date\(|Date\.parse\()?[\w.]*"?\bendsAt|\bendsAt: \{ [gl]te?:/g,
   )

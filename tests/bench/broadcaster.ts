@@ -1,5 +1,5 @@
 import { createServer, type ServerResponse } from 'node:http'
-import { patchDelayMs } from '#lib/board/live/server-sent-events'
+import { patchDelayMs } from '#domains/board/live/server-sent-events'
 import { answerParent } from '#tests/bench/child'
 import { monotonicMs } from '#tests/bench/numbers'
 

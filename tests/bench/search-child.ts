@@ -1,6 +1,6 @@
+import { searchSite } from '#domains/search/queries'
 import { visitor } from '#lib/auth/actor'
 import { db, disconnect } from '#lib/db/client'
-import { searchSite } from '#lib/search/queries'
 import { answerParent } from '#tests/bench/child'
 import { useEnv as setTestEnv } from '#tests/support/runner/env'
 

@@ -1,6 +1,6 @@
 import { type APIRequestContext, request } from '@playwright/test'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { BoardPage } from '#lib/board/queries'
+import type { BoardPage } from '#domains/board/queries'
 import { newId } from '#lib/ids'
 import { engines, startBrowser } from '#tests/browsers/engines'
 import type { Browser } from '#tests/browsers/webdriver'

@@ -1,6 +1,6 @@
 import { type APIRequestContext, request } from '@playwright/test'
 import { expect, it, onTestFinished } from 'vitest'
-import type { BoardPage } from '#lib/board/queries'
+import type { BoardPage } from '#domains/board/queries'
 import { newId } from '#lib/ids'
 import { OwnSite } from '#tests/support/sites/own-site'
 import { signInByApi } from '#tests/support/sites/site'

@@ -1,5 +1,5 @@
 import { type CDPSession, expect } from '@playwright/test'
-import { diffViews, type ViewPatch } from '#lib/board/view/patch'
+import { diffViews, type ViewPatch } from '#domains/board/view/patch'
 import { test } from '#tests/e2e/support/browser'
 import { anHour, type Given, openWall } from '#tests/e2e/support/wall-stream'
 

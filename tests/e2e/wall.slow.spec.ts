@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
-import type { Board, ThumbValue } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import type { Board, ThumbValue } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { anHour, type Given, openWall } from '#tests/e2e/support/wall-stream'

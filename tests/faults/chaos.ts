@@ -1,4 +1,4 @@
-import type { Board, Id } from '#lib/board/model/state'
+import type { Board, Id } from '#domains/board/model/state'
 import type { Lifecycle } from '#lib/cli/command/lifecycle'
 import { everythingWentWrong } from '#tests/faults/checks/answers'
 import { Client } from '#tests/faults/client'

@@ -1,5 +1,5 @@
-import type { LoggedEvent } from '#lib/board/model/board-events'
-import type { Board, Id } from '#lib/board/model/state'
+import type { LoggedEvent } from '#domains/board/model/board-events'
+import type { Board, Id } from '#domains/board/model/state'
 import { db } from '#lib/db/client'
 import { acknowledgedIsKept, countedIsAnsweredAgain } from '#tests/faults/checks/acknowledged'
 import { enoughHappened } from '#tests/faults/checks/answers'

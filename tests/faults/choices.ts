@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import type { Id } from '#lib/board/model/state'
-import type { ClientState } from '#lib/board/view/optimistic-updates'
+import type { Id } from '#domains/board/model/state'
+import type { ClientState } from '#domains/board/view/optimistic-updates'
 import type { Earlier } from '#tests/faults/people'
 import type { Garble, Step } from '#tests/faults/plan'
 import { type Choices, commandFor } from '#tests/unit/board/tries'

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Id } from '#lib/board/model/state'
-import type { BoardPage } from '#lib/board/queries'
+import type { Id } from '#domains/board/model/state'
+import type { BoardPage } from '#domains/board/queries'
 import { paths } from '#lib/paths'
 import { agentOf, ask } from '#tests/faults/ask'
 import { commandOf } from '#tests/faults/choices'

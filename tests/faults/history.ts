@@ -1,5 +1,5 @@
-import type { LoggedEvent } from '#lib/board/model/board-events'
-import type { Id, Instant } from '#lib/board/model/state'
+import type { LoggedEvent } from '#domains/board/model/board-events'
+import type { Id, Instant } from '#domains/board/model/state'
 
 // The record of a run for the checks: plain data, so that tests can construct an invalid one.
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { type Board, type Id, votesSpent } from '#lib/board/model/state'
+import { type Board, type Id, votesSpent } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { agentOf, ask } from '#tests/faults/ask'
 import { limitsHold } from '#tests/faults/checks/limits'

@@ -1,9 +1,9 @@
+import { guestSetCookieHeaderOf } from '#domains/board/context/guest-cookie'
+import type { Board, Id } from '#domains/board/model/state'
+import { readBoard } from '#domains/board/store/read'
+import { createBoardIfMissing } from '#domains/events/store-create-board'
 import { sessionCookie } from '#lib/auth/session'
-import { guestSetCookieHeaderOf } from '#lib/board/context/guest-cookie'
-import type { Board, Id } from '#lib/board/model/state'
-import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
-import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
 import { meetingRow } from '#tests/support/community/meeting'
 

@@ -1,4 +1,4 @@
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import type { Chance } from '#tests/faults/chance'
 import { type Cast, type Ids, idOf } from '#tests/faults/telling'
 

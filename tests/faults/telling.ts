@@ -1,5 +1,5 @@
 import type { Agent } from 'node:http'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { db } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { agentOf, ask } from '#tests/faults/ask'

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { db } from '#lib/db/client'
 import type { Client } from '#tests/faults/client'
 import { sayingOf } from '#tests/faults/history'

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
-import type { ThumbValue } from '#lib/board/model/state'
+import type { ThumbValue } from '#domains/board/model/state'
 import { answerField } from '#tests/e2e/support/board-page'
 import type { Frame } from '#tests/pictures/gif'
 import type { GuestName, Room } from '#tests/pictures/room'

@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test'
-import type { BoardView } from '#lib/board/view/view'
+import type { BoardView } from '#domains/board/view/view'
 import { newId } from '#lib/ids'
 import { type PictureSite, readerTimeZone } from '#tests/pictures/site'
 import { live } from '#tests/pictures/state'

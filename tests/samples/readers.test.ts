@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { openPath } from '#lib/import/files/open-upload-or-path'
+import { openPath } from '#domains/import/files/open-upload-or-path'
 import { sampleFolder } from '#tests/samples/samples'
 import { readSource } from '#tests/support/text/imports'
 

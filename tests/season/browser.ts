@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http'
+import { type Claim, readClaim } from '#domains/board/context/guest-cookie'
 import { sessionCookie } from '#lib/auth/session'
-import { type Claim, readClaim } from '#lib/board/context/guest-cookie'
 import { env } from '#lib/env'
 import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'

@@ -1,6 +1,6 @@
 import ICAL from 'ical.js'
+import type { MailPart } from '#domains/mail/payload-and-template-types'
 import { db } from '#lib/db/client'
-import type { MailPart } from '#lib/mail/payload-and-template-types'
 import type { Person, StoredEvent, World } from '#tests/season/world'
 
 /** An event as a calendar program reads it from an attachment. */

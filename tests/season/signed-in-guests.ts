@@ -1,4 +1,4 @@
-import { getGuestNameToMerge } from '#lib/board/queries'
+import { getGuestNameToMerge } from '#domains/board/queries'
 import { db } from '#lib/db/client'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'

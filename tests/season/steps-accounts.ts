@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
-import { deleteOwnAccount } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#domains/privacy/commands'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
+import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { newId } from '#lib/ids'
 import { meetingOf, recordCheckIn } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'

@@ -1,4 +1,4 @@
-import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
+import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { ok } from '#lib/result'
 import { hasStarted } from '#tests/season/meetings'
 import { settle, userStep } from '#tests/season/step'

@@ -1,7 +1,7 @@
+import { addWithRowOfTalk } from '#domains/events/roles/commands-with'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { createOffer } from '#domains/people/offers/store'
 import { db } from '#lib/db/client'
-import { addWithRowOfTalk } from '#lib/events/roles/commands-with'
-import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
-import { createOffer } from '#lib/people/offers/store'
 import { step, userStep } from '#tests/season/step'
 import { names, rsvpOf } from '#tests/season/world'
 

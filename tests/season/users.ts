@@ -1,6 +1,6 @@
+import { createSession } from '#domains/people/person/store'
 import { type Actor, type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { createSession } from '#lib/people/person/store'
 import { guestNames, type Name, type Person, rsvpOf, type StoredEvent, type World } from '#tests/season/world'
 
 /** Someone with a browser. `account` is null for a guest with just a name, and after an account is deleted. */

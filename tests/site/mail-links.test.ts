@@ -1,7 +1,7 @@
 import { type APIRequestContext, chromium, type Page } from '@playwright/test'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { MailKind } from '#domains/mail/payload-and-template-types'
 import { mailTemplates } from '#domains/wire'
-import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { newProgram, siteUrl } from '#tests/site/support/shared-site'
 import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
 import { awaitConfirmMail, awaitSeatMail } from '#tests/support/browser/guest'

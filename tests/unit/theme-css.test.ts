@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { renderEmbedPage } from '#lib/events/lists/view-embed'
-import { staticStylesheetOf } from '#lib/export/community/view-stylesheet'
+import { renderEmbedPage } from '#domains/events/lists/view-embed'
+import { staticStylesheetOf } from '#domains/export/community/view-stylesheet'
+import { defaultSite } from '#domains/site/view-default-site'
 import { outagePage } from '#lib/http/response/outage-page'
-import { defaultSite } from '#lib/site/view-default-site'
 
 const frame = (theme: string | null) =>
   renderEmbedPage(defaultSite, [], { siteUrl: 'https://example.org', theme, now: new Date() })

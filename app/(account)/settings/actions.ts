@@ -8,27 +8,27 @@ import { runForm } from '#app/run-form'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import type { ResendState } from '#components/people/address/resend-email-change-form.tsx'
 import type { ProfileState } from '#components/people/profile-form.tsx'
-import { setOwnRegularStatus } from '#lib/events/regulars/commands'
-import { setOwnAlwaysNamed } from '#lib/events/rsvp/name-choice'
-import { regularSwitch } from '#lib/events/series/schema'
-import { currentActor } from '#lib/http/current-request'
-import { parse } from '#lib/http/handler/parse-with-schema'
-import { limitEmailRequests } from '#lib/http/rate-limits'
-import { requireRequestContext } from '#lib/http/request-context'
-import { runAction } from '#lib/http/run-server-action'
-import { paths } from '#lib/paths'
-import { cancelAddressChange, requestAddressChange } from '#lib/people/account/email-change'
-import { resetCalendarUrl } from '#lib/people/account/personal-calendar-url'
+import { setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { setOwnAlwaysNamed } from '#domains/events/rsvp/name-choice'
+import { regularSwitch } from '#domains/events/series/schema'
+import { cancelAddressChange, requestAddressChange } from '#domains/people/account/email-change'
+import { resetCalendarUrl } from '#domains/people/account/personal-calendar-url'
 import {
   endOtherSessions,
   endSession,
   saveProfile,
   setOwnSearchVisibility,
   signOutEverywhere,
-} from '#lib/people/commands'
-import { addressBody, onOrOffBody, profileBody, sessionBody } from '#lib/people/person/schema'
-import { setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
+} from '#domains/people/commands'
+import { addressBody, onOrOffBody, profileBody, sessionBody } from '#domains/people/person/schema'
+import { setOwnSubscription } from '#domains/people/subscriptions/commands'
+import { subscriptionSwitch } from '#domains/people/subscriptions/schema'
+import { currentActor } from '#lib/http/current-request'
+import { parse } from '#lib/http/handler/parse-with-schema'
+import { limitEmailRequests } from '#lib/http/rate-limits'
+import { requireRequestContext } from '#lib/http/request-context'
+import { runAction } from '#lib/http/run-server-action'
+import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 
 function redirectToSettingsSection(part: string): never {

@@ -1,10 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
+import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 import '../../../components/board/board.css'
 

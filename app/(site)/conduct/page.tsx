@@ -5,10 +5,10 @@ import { IncidentReportForm } from '#components/people/reports/incident-report-f
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { countReportReaders } from '#domains/people/conduct-reports'
+import { getSiteTextsWithResolvedLinks } from '#domains/resources/mentions/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { countReportReaders } from '#lib/people/conduct-reports'
-import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

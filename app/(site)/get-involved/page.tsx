@@ -6,13 +6,13 @@ import { GetInvolvedCards } from '#components/people/offers/get-involved-cards.t
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
 import { EditSiteTextLink } from '#components/site/edit-site-text-link.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
-import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
+import { getEventsWithOpenRoles } from '#domains/events/roles/queries'
+import { getRequestedTalkTopics } from '#domains/people/offers/queries'
+import { getSiteTextsWithResolvedLinks } from '#domains/resources/mentions/queries'
+import { currentSite } from '#domains/site/cached-settings'
+import { mayEditSite } from '#domains/site/policy'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { getRequestedTalkTopics } from '#lib/people/offers/queries'
-import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/cached-settings'
-import { mayEditSite } from '#lib/site/policy'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

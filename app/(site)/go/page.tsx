@@ -1,9 +1,9 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { getWikiLinkPath } from '#domains/resources/mentions/queries'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 
 export const generateMetadata = (): Metadata => ({ robots: { index: false } })
 

@@ -1,9 +1,9 @@
 import { linkPreviewResponse } from '#app/link-preview-response'
 import { sitePreviewContent } from '#components/events/link-preview-content.ts'
+import { getNextEvent } from '#domains/events/pages/queries'
+import { getSite } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
-import { getNextEvent } from '#lib/events/pages/queries'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
-import { getSite } from '#lib/site/queries'
 
 /** The site's link preview image: its name, the next event, and the number of guests. */
 export const GET = handleErrors(async (request: Request) => {

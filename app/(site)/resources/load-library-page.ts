@@ -1,14 +1,19 @@
-import type { Actor } from '#lib/auth/actor'
-import { getLibraryFirstPage, getTypeShelves, idsOnFirstPage, type LibraryFirstPage } from '#lib/resources/first-page'
+import {
+  getLibraryFirstPage,
+  getTypeShelves,
+  idsOnFirstPage,
+  type LibraryFirstPage,
+} from '#domains/resources/first-page'
 import {
   hasLibraryFilters,
   type Library,
   type LibraryFilters,
   type LibraryTag,
   type TypeShelf,
-} from '#lib/resources/library/view-library'
-import { getLibrary, getMostUsedTags, getRestOfLibrary } from '#lib/resources/queries-library'
-import { getHasAdoptionCurve, getTag } from '#lib/resources/tags/tags'
+} from '#domains/resources/library/view-library'
+import { getLibrary, getMostUsedTags, getRestOfLibrary } from '#domains/resources/queries-library'
+import { getHasAdoptionCurve, getTag } from '#domains/resources/tags/tags'
+import type { Actor } from '#lib/auth/actor'
 import { type LibrarySearch, searchLibrary } from './search-library.ts'
 
 type Entries = {

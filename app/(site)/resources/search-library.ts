@@ -1,9 +1,9 @@
+import { getLibraryItemIdByUrl } from '#domains/resources/queries-library'
+import { type PastedLink, parsePastedLink } from '#domains/resources/suggestions/rules-pasted-link'
+import { type Filter, filterListBySearch } from '#domains/search/queries'
 import type { Actor } from '#lib/auth/actor'
 import { requireRequestContext } from '#lib/http/request-context'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
-import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
-import { type PastedLink, parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
-import { type Filter, filterListBySearch } from '#lib/search/queries'
 import { typedSearchText } from '#lib/text'
 
 /** The matches of the library's field. If it had a link, `link` says whether that is in the library. */

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { NoSearchResults } from '#components/search/no-search-results.tsx'
+import { getNextEventAcceptingTopics } from '#domains/resources/mentions/queries'
+import { getCommonTags } from '#domains/resources/tags/tags'
+import { findSearchWithoutFilters } from '#domains/search/queries'
 import { currentActor } from '#lib/http/current-request'
-import { getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
-import { getCommonTags } from '#lib/resources/tags/tags'
-import { findSearchWithoutFilters } from '#lib/search/queries'
 
 export async function NoResults({ typed }: { typed: string }): Promise<ReactNode> {
   const actor = await currentActor()

@@ -5,11 +5,11 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { currentSite } from '#domains/site/cached-settings'
+import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
 import { currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
-import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

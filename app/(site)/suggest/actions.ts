@@ -3,11 +3,11 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { addResource } from '#domains/resources/commands-resources'
+import { suggestionBody } from '#domains/resources/library/schema'
+import { suggestResource } from '#domains/resources/suggestions/suggestions'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { addResource } from '#lib/resources/commands-resources'
-import { suggestionBody } from '#lib/resources/library/schema'
-import { suggestResource } from '#lib/resources/suggestions/suggestions'
 import type { Failure } from '#lib/result'
 
 /** Suggests a resource. If the library has that URL already, the next page links to the resource. */

@@ -1,6 +1,6 @@
+import { returnPath } from '#domains/people/person/schema'
+import { parsePastedLink } from '#domains/resources/suggestions/rules-pasted-link'
 import { paths } from '#lib/paths'
-import { returnPath } from '#lib/people/person/schema'
-import { parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
 import { typedSearchText } from '#lib/text'
 
 /** What was pasted (`url`) or shared, as one text. Android leaves `url` empty, and puts the link into `text`. */

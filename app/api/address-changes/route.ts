@@ -1,7 +1,7 @@
+import { confirmOrRefuseEmailChange } from '#domains/people/account/email-change'
+import { answerAddressChange as operation } from '#domains/people/api'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { confirmOrRefuseEmailChange } from '#lib/people/account/email-change'
-import { answerAddressChange as operation } from '#lib/people/api'
 import { ok } from '#lib/result'
 
 /** Confirms or refuses a change of email address, using the link emailed to the old or the new address. */

@@ -1,5 +1,5 @@
-import { getEventsJson } from '#lib/events/lists/queries'
-import { listEvents } from '#lib/events/pages/api'
+import { getEventsJson } from '#domains/events/lists/queries'
+import { listEvents } from '#domains/events/pages/api'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** Published events, latest first, or upcoming ones, soonest first. Organizers also get drafts. */

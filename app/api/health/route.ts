@@ -1,9 +1,9 @@
+import { runHealthChecks } from '#domains/health/queries'
+import * as api from '#domains/site/api'
 import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { runHealthChecks } from '#lib/health/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
-import * as api from '#lib/site/api'
 
 /** The health check. It answers 503 if the database is unreachable or the server is stopping. */
 export const GET = handle(api.readHealth, async ({ request }) => {

@@ -1,8 +1,8 @@
-import { hasMetricsToken, renderMetrics } from '#lib/health/prometheus-metrics'
+import { hasMetricsToken, renderMetrics } from '#domains/health/prometheus-metrics'
+import * as api from '#domains/site/api'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
 import { fail } from '#lib/result'
-import * as api from '#lib/site/api'
 import { t } from '#lib/translation/t'
 
 /** Serves Prometheus metrics, but only to localhost or to a client that sends METRICS_TOKEN. */

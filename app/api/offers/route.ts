@@ -1,10 +1,10 @@
+import { offerSomething } from '#domains/people/api'
+import { submitOffer } from '#domains/people/offers/commands'
+import { isOfferKind } from '#domains/people/offers/view-forms'
+import { checkFormAddress } from '#domains/people/person/membership'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { offerSomething } from '#lib/people/api'
-import { submitOffer } from '#lib/people/offers/commands'
-import { isOfferKind } from '#lib/people/offers/view-forms'
-import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**

@@ -1,8 +1,8 @@
+import { readOwnData } from '#domains/privacy/api'
+import { getOwnData } from '#domains/privacy/queries'
 import { downloadResponse } from '#lib/http/download-response'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
-import { readOwnData } from '#lib/privacy/api'
-import { getOwnData } from '#lib/privacy/queries'
 
 /** All data about the signed-in person, as a file. */
 export const GET = handle(readOwnData, async ({ actor }) => {

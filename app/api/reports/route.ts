@@ -1,8 +1,8 @@
+import { sendReport } from '#domains/people/api'
+import { submitConductReport } from '#domains/people/conduct-reports'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitConductReports } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { sendReport } from '#lib/people/api'
-import { submitConductReport } from '#lib/people/conduct-reports'
 import { ok } from '#lib/result'
 
 /** Receives a report about a breach of the code of conduct. The sender needs no account. */

@@ -1,7 +1,7 @@
+import { search } from '#domains/search/api'
+import { searchSite } from '#domains/search/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
-import { search } from '#lib/search/api'
-import { searchSite } from '#lib/search/queries'
 
 export const GET = handle(search, async ({ actor, address, query }) => {
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, address)

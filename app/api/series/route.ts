@@ -1,6 +1,6 @@
-import { createSeries, listAllSeries } from '#lib/events/pages/api'
-import * as commands from '#lib/events/series/commands'
-import { getSeriesList } from '#lib/events/series/queries'
+import { createSeries, listAllSeries } from '#domains/events/pages/api'
+import * as commands from '#domains/events/series/commands'
+import { getSeriesList } from '#domains/events/series/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,9 +1,9 @@
+import { askForSignIn } from '#domains/people/api'
+import { requestSignIn } from '#domains/people/commands'
 import { hasSignedInBefore } from '#lib/auth/signed-in-before-cookie'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { askForSignIn } from '#lib/people/api'
-import { requestSignIn } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
 /** Sends a sign-in email with a link and a code. The answer is the same for every address. */

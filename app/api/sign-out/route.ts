@@ -1,7 +1,7 @@
+import { endOwnSession } from '#domains/people/api'
+import { forgetBrowser } from '#domains/people/forget-browser'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { endOwnSession } from '#lib/people/api'
-import { forgetBrowser } from '#lib/people/forget-browser'
 import { ok } from '#lib/result'
 
 export const POST = handleForm(endOwnSession, { name: 'sign-out', back: () => paths.home() }, async ({ request }) => {

@@ -1,13 +1,13 @@
-import { exportSubscribers } from '#lib/export/api'
-import { getSubscribersCsv } from '#lib/export/queries'
+import { exportSubscribers } from '#domains/export/api'
+import { getSubscribersCsv } from '#domains/export/queries'
+import { subscribe } from '#domains/people/api'
+import { checkFormAddress } from '#domains/people/person/membership'
+import { requestSubscription } from '#domains/people/subscriptions/commands'
 import { downloadResponse } from '#lib/http/download-response'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports, limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { subscribe } from '#lib/people/api'
-import { checkFormAddress } from '#lib/people/person/membership'
-import { requestSubscription } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
 /**

@@ -1,9 +1,9 @@
+import { returnPath } from '#domains/people/person/schema'
+import { chooseTheme } from '#domains/site/api'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { refererPathOf, themeCookie } from '#lib/http/theme-cookie'
 import { paths } from '#lib/paths'
-import { returnPath } from '#lib/people/person/schema'
 import { ok } from '#lib/result'
-import { chooseTheme } from '#lib/site/api'
 
 /** Stores the color theme in a cookie. Browsers return to the page that they came from. */
 export const POST = handleForm(chooseTheme, { name: 'theme', back: () => paths.home() }, async ({ body, request }) => {

@@ -1,5 +1,5 @@
-import { readTime } from '#lib/board/api'
-import { serverNow, syncServerClock } from '#lib/board/context/server-time'
+import { readTime } from '#domains/board/api'
+import { serverNow, syncServerClock } from '#domains/board/context/server-time'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { ok } from '#lib/result'
 

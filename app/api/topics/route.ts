@@ -1,6 +1,6 @@
+import { listDiscussedTopics } from '#domains/notes/topics/api'
+import { listTopicsForApi } from '#domains/notes/topics/queries-api'
 import { handle } from '#lib/http/handler/handle-json-route'
-import { listDiscussedTopics } from '#lib/notes/topics/api'
-import { listTopicsForApi } from '#lib/notes/topics/queries-api'
 import { ok } from '#lib/result'
 
 export const GET = handle(listDiscussedTopics, async ({ actor, query }) =>

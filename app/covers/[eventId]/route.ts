@@ -1,5 +1,5 @@
+import { getCoverImage } from '#domains/events/pictures/queries'
 import { visitor } from '#lib/auth/actor'
-import { getCoverImage } from '#lib/events/pictures/queries'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'

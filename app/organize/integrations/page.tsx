@@ -10,10 +10,10 @@ import { WebhookDeliveryTable } from '#components/site/webhook-delivery-table.ts
 import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { getAccessTokens } from '#domains/people/account/access-tokens'
+import { currentSite } from '#domains/site/cached-settings'
+import { getWebhooks } from '#domains/site/webhooks/queries'
 import { paths } from '#lib/paths'
-import { getAccessTokens } from '#lib/people/account/access-tokens'
-import { currentSite } from '#lib/site/cached-settings'
-import { getWebhooks } from '#lib/site/webhooks/queries'
 import { t } from '#lib/translation/t'
 import { addHook, makeToken, removeHook, resendMessage, revokeToken, testHook } from './actions.ts'
 

@@ -4,8 +4,8 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
+import { getBrokenLinks } from '#domains/resources/mentions/queries'
 import { paths } from '#lib/paths'
-import { getBrokenLinks } from '#lib/resources/mentions/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: broken links'), robots: { index: false } })

@@ -3,18 +3,18 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { siteReminderSwitch } from '#lib/events/reminders/schema'
-import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { runAction } from '#lib/http/run-server-action'
+import { setReminderEnabled } from '#domains/events/reminders/commands'
+import { siteReminderSwitch } from '#domains/events/reminders/schema'
 import {
   resendFailedMails,
   resendMail,
   retryMailsAsOrganizer,
   sendTestMail,
   unblockEmailAddress,
-} from '#lib/mail/commands'
-import { addressChoice, mailChoice } from '#lib/mail/schema'
+} from '#domains/mail/commands'
+import { addressChoice, mailChoice } from '#domains/mail/schema'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 
 /** Resends a failed email and shows its status. */

@@ -4,11 +4,11 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { getMessages } from '#domains/events/messages/queries'
+import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
-import { getMessages } from '#lib/events/messages/queries'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

@@ -3,10 +3,10 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
+import { setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { emailTalkMatchToBothSides } from '#domains/people/offers/commands-manage-offers'
+import { offerChange, offerListQuery, offerPair } from '#domains/people/offers/schema'
 import { paths } from '#lib/paths'
-import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-manage-offers'
-import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
 /** Changes an offer's state, then returns to the list with the same filter (the field `shown`) and page number. */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {

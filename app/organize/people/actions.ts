@@ -3,13 +3,13 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { blockAddress } from '#lib/events/organize/commands-block-person'
+import { blockAddress } from '#domains/events/organize/commands-block-person'
+import { addOrganizer } from '#domains/people/commands'
+import { blockedAddressBody, newOrganizerBody } from '#domains/people/manage/schema'
+import { withdrawSubscriptionRequest } from '#domains/people/subscriptions/commands'
+import { askedAddressBody } from '#domains/people/subscriptions/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { addOrganizer } from '#lib/people/commands'
-import { blockedAddressBody, newOrganizerBody } from '#lib/people/manage/schema'
-import { withdrawSubscriptionRequest } from '#lib/people/subscriptions/commands'
-import { askedAddressBody } from '#lib/people/subscriptions/schema'
 
 /** Makes someone an organizer by their email address. */
 export async function add(_before: FormState, form: FormData): Promise<FormState> {

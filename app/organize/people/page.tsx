@@ -12,18 +12,18 @@ import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfi
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getPeople } from '#lib/events/organize/queries-people'
-import { paths } from '#lib/paths'
-import { peopleQuery } from '#lib/people/manage/schema'
+import { getPeople } from '#domains/events/organize/queries-people'
+import { peopleQuery } from '#domains/people/manage/schema'
 import {
   type PeoplePage as Found,
   type PeopleFilter,
   type PeopleQuery,
   showsSubscriptions,
-} from '#lib/people/manage/view'
-import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
-import { currentSite } from '#lib/site/cached-settings'
-import { isMembersOnly } from '#lib/site/view'
+} from '#domains/people/manage/view'
+import { getUnconfirmedImportedPeople } from '#domains/people/subscriptions/queries'
+import { currentSite } from '#domains/site/cached-settings'
+import { isMembersOnly } from '#domains/site/view'
+import { paths } from '#lib/paths'
 import { typedSearchText } from '#lib/text'
 import { t } from '#lib/translation/t'
 import { add, block, withdraw } from './actions.ts'

@@ -3,9 +3,9 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { getReport, type ReportView, saveReportNoteAndStatus } from '#domains/people/conduct-reports'
+import { reportAnswer } from '#domains/people/schema-conduct-reports'
 import { paths } from '#lib/paths'
-import { getReport, type ReportView, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
-import { reportAnswer } from '#lib/people/schema-conduct-reports'
 import { t } from '#lib/translation/t'
 
 /** Saves the note on a report, and closes or reopens it. */

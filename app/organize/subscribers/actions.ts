@@ -2,10 +2,10 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { removeSubscriber } from '#domains/people/subscriptions/commands'
+import { subscriberIdBody } from '#domains/people/subscriptions/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { removeSubscriber } from '#lib/people/subscriptions/commands'
-import { subscriberIdBody } from '#lib/people/subscriptions/schema'
 
 /** Deletes a subscriber. Kept only for forms that an earlier version of the site rendered and that are still open. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {

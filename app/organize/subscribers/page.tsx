@@ -1,6 +1,6 @@
 import { redirect } from 'next/navigation'
+import { subscribersQuery } from '#domains/people/subscriptions/schema'
 import { paths } from '#lib/paths'
-import { subscribersQuery } from '#lib/people/subscriptions/schema'
 // Keep this page's server action, because a form that was opened before a site upgrade still posts to this URL.
 import './actions.ts'
 

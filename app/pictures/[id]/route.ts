@@ -1,9 +1,9 @@
+import { getPicture } from '#domains/events/pictures/queries'
+import { convertPictureToPngOrJpeg } from '#domains/site/pictures/queries'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { getPicture } from '#lib/events/pictures/queries'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
-import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 
 type Context = { params: Promise<{ id: string }> }
 

@@ -1,5 +1,5 @@
+import { openSeatLink } from '#domains/events/rsvp/remembered-seat'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { openSeatLink } from '#lib/events/rsvp/remembered-seat'
 import { redirectOrJsonResponse } from '#lib/http/handler/handle-form'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'

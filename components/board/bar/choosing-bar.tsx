@@ -13,7 +13,7 @@ import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { DoneVotingButton, VotingProgress } from '#components/board/voting/voting-progress.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
-import type { PhaseClock } from '#lib/board/model/state'
+import type { PhaseClock } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { BarMiddle } from './bar.tsx'
 

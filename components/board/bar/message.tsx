@@ -10,7 +10,7 @@ import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.t
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { votingHasEnded } from '#lib/board/model/state'
+import { votingHasEnded } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { TopicAddedNotice } from './topic-added-notice.tsx'
 import { useExpiringMessage } from './use-expiring-message.ts'

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { useExpiringMessage } from './use-expiring-message.ts'
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { CommandButton, type CommandButtonProps } from '#components/board/parts/command-button.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 type Props = { actId: Id; text: string } & Omit<CommandButtonProps, 'command'>

@@ -3,7 +3,7 @@
 import { undoableActOf, undoOfferMs } from '#components/board/live/actions.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
-import type { ActView } from '#lib/board/view/moderator-log'
+import type { ActView } from '#domains/board/view/moderator-log'
 
 export function useRecentUndoableAct(): ActView | undefined {
   const act = useBoard(undoableActOf)

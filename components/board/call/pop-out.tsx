@@ -24,7 +24,7 @@ import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

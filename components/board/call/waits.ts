@@ -5,8 +5,8 @@ import { hasDiscussedTopic } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
-import type { Instant } from '#lib/board/model/state'
-import type { BoardView, TableView } from '#lib/board/view/view'
+import type { Instant } from '#domains/board/model/state'
+import type { BoardView, TableView } from '#domains/board/view/view'
 
 // The moments at which the board waits for the viewer.
 

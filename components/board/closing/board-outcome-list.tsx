@@ -7,8 +7,8 @@ import { noteKindLabels, ownerAndDueText } from '#components/board/live/labels-a
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { takeawaysOf } from '#lib/board/view/takeaways'
-import type { LineView } from '#lib/board/view/view'
+import { takeawaysOf } from '#domains/board/view/takeaways'
+import type { LineView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

@@ -7,7 +7,7 @@ import { boardPlace } from '#components/board/live/places.ts'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
+import { RATING_PERIOD_MS } from '#domains/board/rules/after-meeting'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 

@@ -9,7 +9,7 @@ import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
-import { TEXT_LIMITS } from '#lib/board/model/text-limits'
+import { TEXT_LIMITS } from '#domains/board/model/text-limits'
 import { t } from '#lib/translation/t'
 
 export const takeawayErrorKey = 'takeaway'

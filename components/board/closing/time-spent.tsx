@@ -5,8 +5,8 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { colorSeedOf, paleColorStyle } from '#components/ui/pale-color.ts'
 import { elapsedMinutesOf, topicMinutesText } from '#components/ui/topic-minutes.ts'
-import { tableLabelOf } from '#lib/board/view/single-table-view'
-import type { TopicView } from '#lib/board/view/view'
+import { tableLabelOf } from '#domains/board/view/single-table-view'
+import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** The discussed topics with their minutes, as a bar and a list. */

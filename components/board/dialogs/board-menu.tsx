@@ -26,7 +26,7 @@ import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { votingHasEnded } from '#lib/board/model/state'
+import { votingHasEnded } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

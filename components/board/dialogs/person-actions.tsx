@@ -6,7 +6,7 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
-import type { PersonView } from '#lib/board/view/view'
+import type { PersonView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 type Props = { person: PersonView }

@@ -1,7 +1,7 @@
 import type { Refusal } from '#components/board/live/command-outbox.ts'
 import { boardCheckboxes } from '#components/site/board-settings-checkboxes.ts'
-import type { Settings } from '#lib/board/model/state'
-import { parseTimeboxes, timeboxesFormatError } from '#lib/site/rules-timeboxes'
+import type { Settings } from '#domains/board/model/state'
+import { parseTimeboxes, timeboxesFormatError } from '#domains/site/rules-timeboxes'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>

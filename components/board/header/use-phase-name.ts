@@ -3,7 +3,7 @@
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { wasClosedBeforeEvent } from '#components/board/live/closed-board.ts'
 import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
-import { isClosingRoundOpen } from '#lib/board/view/takeaways'
+import { isClosingRoundOpen } from '#domains/board/view/takeaways'
 import { t } from '#lib/translation/t'
 
 /** The board's phase in a word or two. A closed board is in its closing round for as long as it takes takeaways. */

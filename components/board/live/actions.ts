@@ -1,5 +1,5 @@
-import type { Current, Id, Phase, ThumbValue } from '#lib/board/model/state'
-import type { ActView } from '#lib/board/view/moderator-log'
+import type { Current, Id, Phase, ThumbValue } from '#domains/board/model/state'
+import type { ActView } from '#domains/board/view/moderator-log'
 import type { CommandDraft } from './live-board.ts'
 import { mayRunDiscussion } from './may-run-discussion.ts'
 import { isModerator, isOnBoard, ownParticipantId, raisedHandsOf } from './people.ts'

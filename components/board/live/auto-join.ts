@@ -1,5 +1,5 @@
-import { type Occasion, occasionOf } from '#lib/board/rules/meeting-time'
-import type { Me } from '#lib/board/view/view'
+import { type Occasion, occasionOf } from '#domains/board/rules/meeting-time'
+import type { Me } from '#domains/board/view/view'
 import { newId } from '#lib/ids'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'

@@ -1,6 +1,6 @@
-import type { Id } from '#lib/board/model/state'
-import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
-import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import { disambiguateGuestName } from '#domains/board/view/duplicate-names'
+import type { BoardView, LineView, PersonView, TopicView } from '#domains/board/view/view'
 
 /** Maps for looking up a board's topics, people and notes by id. Unchanged objects are reused, to avoid re-renders. */
 export type BoardIndex = {

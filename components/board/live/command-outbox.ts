@@ -1,5 +1,5 @@
-import type { BoardCommand } from '#lib/board/model/schema'
-import type { Id } from '#lib/board/model/state'
+import type { BoardCommand } from '#domains/board/model/schema'
+import type { Id } from '#domains/board/model/state'
 
 /** Why a command was refused. The message is shown to the user. */
 export type Refusal = { code: string; message: string; fields?: Record<string, string[]> }

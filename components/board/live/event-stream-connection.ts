@@ -1,4 +1,4 @@
-import type { Frames } from '#lib/board/live/server-sent-events'
+import type { Frames } from '#domains/board/live/server-sent-events'
 
 /**
  * The state of the event stream. `asleep` means that it is closed because the tab is hidden, and `locked-out` that the

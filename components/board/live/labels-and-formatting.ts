@@ -1,5 +1,5 @@
-import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
-import type { LineView } from '#lib/board/view/view'
+import type { LineKind, Phase, ThumbValue } from '#domains/board/model/state'
+import type { LineView } from '#domains/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
 import { perLanguage, siteLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'

@@ -1,6 +1,6 @@
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
-import type { Id } from '#lib/board/model/state'
-import type { BoardView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { BoardView } from '#domains/board/view/view'
 import type { DisconnectionTracker, LastSeen, SeenView } from './changes-while-away.ts'
 
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }

@@ -1,4 +1,4 @@
-import type { BoardCommand } from '#lib/board/model/schema'
+import type { BoardCommand } from '#domains/board/model/schema'
 import type { Refusal } from './command-outbox.ts'
 
 /** The command that still saves a takeaway if the board closed while it was on its way. Null for any other refusal. */

@@ -1,4 +1,4 @@
-import type { BoardCommand } from '#lib/board/model/schema'
+import type { BoardCommand } from '#domains/board/model/schema'
 import { t } from '#lib/translation/t'
 import type { Refusal } from './command-outbox.ts'
 

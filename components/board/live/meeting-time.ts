@@ -1,7 +1,7 @@
-import type { Instant, Meeting } from '#lib/board/model/state'
-import { isLeftOpen } from '#lib/board/rules/left-open'
-import { meetingHasOpened, occasionOf } from '#lib/board/rules/meeting-time'
-import type { BoardView } from '#lib/board/view/view'
+import type { Instant, Meeting } from '#domains/board/model/state'
+import { isLeftOpen } from '#domains/board/rules/left-open'
+import { meetingHasOpened, occasionOf } from '#domains/board/rules/meeting-time'
+import type { BoardView } from '#domains/board/view/view'
 
 /** Whether people are using this board together now: in the meeting, in an early discussion, or as they run over. */
 export function isMeetingUnderway(

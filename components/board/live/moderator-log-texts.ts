@@ -1,5 +1,5 @@
-import type { ActKind } from '#lib/board/decide/moderator-log'
-import type { ActView } from '#lib/board/view/moderator-log'
+import type { ActKind } from '#domains/board/decide/moderator-log'
+import type { ActView } from '#domains/board/view/moderator-log'
 import { t, tIn } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import type { BoardIndex } from './board-lookup-maps.ts'

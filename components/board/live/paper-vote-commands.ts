@@ -1,5 +1,5 @@
-import type { Id } from '#lib/board/model/state'
-import type { BoardView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { BoardView } from '#domains/board/view/view'
 import type { CommandDraft } from './live-board.ts'
 
 /** The number of people who vote on paper, and their votes by topic id. */

@@ -1,5 +1,5 @@
-import type { Id } from '#lib/board/model/state'
-import type { BoardView, PersonView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { BoardView, PersonView } from '#domains/board/view/view'
 import type { BoardState } from './store.ts'
 
 /** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */

@@ -1,4 +1,4 @@
-import type { Phase } from '#lib/board/model/state'
+import type { Phase } from '#domains/board/model/state'
 import type { BoardState } from './store.ts'
 
 export function phaseAfterPendingCommands({ view, pending }: Pick<BoardState, 'view' | 'pending'>): Phase {

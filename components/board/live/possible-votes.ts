@@ -1,4 +1,4 @@
-import type { BoardView, Me, TopicView } from '#lib/board/view/view'
+import type { BoardView, Me, TopicView } from '#domains/board/view/view'
 import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'
 
 type Voter = { view: BoardView; me: Me | null }

@@ -1,4 +1,4 @@
-import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
+import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
 import { t } from '#lib/translation/t'
 import { formatRating } from '#lib/wording'
 

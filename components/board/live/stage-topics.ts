@@ -1,4 +1,4 @@
-import type { TopicView } from '#lib/board/view/view'
+import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 import type { BoardState } from './store.ts'
 import { topicsLeftToDiscussOf } from './topics-left-to-discuss.ts'

@@ -1,4 +1,4 @@
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { hasBackgroundAlerts } from './alerts.ts'
 
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */

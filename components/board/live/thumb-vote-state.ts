@@ -1,4 +1,4 @@
-import type { RoundView, TableView } from '#lib/board/view/view'
+import type { RoundView, TableView } from '#domains/board/view/view'
 import type { BoardState } from './store.ts'
 
 /** Whether the room is split and the viewer hasn't chosen a table. Their page then follows table 1. */

@@ -1,5 +1,5 @@
-import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
-import type { BoardView, RoundView } from '#lib/board/view/view'
+import { type Outcome, timeboxSeconds } from '#domains/board/model/state'
+import type { BoardView, RoundView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 import { durationText } from './labels-and-formatting.ts'
 

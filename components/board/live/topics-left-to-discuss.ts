@@ -1,4 +1,4 @@
-import type { BoardView, TopicView } from '#lib/board/view/view'
+import type { BoardView, TopicView } from '#domains/board/view/view'
 
 export function topicsLeftToDiscussOf({ topics }: Pick<BoardView, 'topics'>): TopicView[] {
   return topics.filter(({ status, hidden }) => status === 'open' && !hidden)

@@ -8,7 +8,7 @@ import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import type { BoardCommand } from '#lib/board/model/schema'
+import type { BoardCommand } from '#domains/board/model/schema'
 
 /** Whether a command that was sent from this `place` is still unsaved. `matches` filters the commands. */
 export function useIsCommandPending(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {

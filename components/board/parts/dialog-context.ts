@@ -1,6 +1,6 @@
 import { createContext, use } from 'react'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 
 /**
  * What the board's dialog shows. A `confirm` dialog runs the command of the button that the user picks.

@@ -3,7 +3,7 @@
 import { createContext, type ReactNode, use, useEffect, useMemo, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
-import type { Meeting } from '#lib/board/model/state'
+import type { Meeting } from '#domains/board/model/state'
 
 export type BoardEvent = {
   id: string

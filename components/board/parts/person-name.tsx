@@ -6,8 +6,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#lib/board/model/state'
-import type { PersonView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { PersonView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** A participant's avatar. Renders nothing for a hidden name, or under the Chatham House Rule. */

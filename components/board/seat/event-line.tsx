@@ -8,9 +8,9 @@ import { readRememberedCallLink } from '#components/events/remembered-call-link.
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
 import { ShareButton } from '#components/ui/share-button.tsx'
-import { meetingHasEnded } from '#lib/board/model/state'
-import { meetingHasOpened } from '#lib/board/rules/meeting-time'
-import type { WayToRsvpPage } from '#lib/events/meeting-links/api'
+import { meetingHasEnded } from '#domains/board/model/state'
+import { meetingHasOpened } from '#domains/board/rules/meeting-time'
+import type { WayToRsvpPage } from '#domains/events/meeting-links/api'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -1,5 +1,5 @@
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 
 // A phone may reload the board while its owner reads the code in the mail app. So the tab stores how far they got.
 

@@ -1,6 +1,6 @@
 import { awaitRequestOutcome, postJson } from '#components/board/live/board-http-requests.ts'
 import type { Outcome, Refusal } from '#components/board/live/command-outbox.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 
 // The routes of the sign-in pages, so a board has the same code, limits and answers.

@@ -7,7 +7,7 @@ import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { focusNoteField, startProposing } from '#components/board/parts/focus-fields.ts'
 import { castVote, ownVoteCount, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import { pressGuardMs } from '#components/ui/use-just-changed.ts'
-import type { Instant } from '#lib/board/model/state'
+import type { Instant } from '#domains/board/model/state'
 import { grabCard } from './grab-card.ts'
 import type { CardAction, DialogAction, ShortcutAction } from './shortcut-keys.ts'
 

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
-import { meetingHasOpened } from '#lib/board/rules/meeting-time'
+import { meetingHasOpened } from '#domains/board/rules/meeting-time'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 import { type MeetingEnd, useEventEnd } from './use-event-end.ts'

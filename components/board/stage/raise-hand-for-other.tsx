@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t, tIn } from '#lib/translation/t'
 
 /** Lets the moderator raise a hand for someone in the room who has no phone. */

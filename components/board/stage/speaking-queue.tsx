@@ -11,7 +11,7 @@ import { OnCallBadge, PersonAvatar, PersonName, PersonStatus } from '#components
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { PersonView } from '#lib/board/view/view'
+import type { PersonView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** Who is speaking and who is next. Until a hand is up, it has only the ⋯ that raises one for someone. */

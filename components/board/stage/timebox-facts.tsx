@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
-import type { Current, Timebox } from '#lib/board/model/state'
-import type { TopicView } from '#lib/board/view/view'
+import type { Current, Timebox } from '#domains/board/model/state'
+import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
 

@@ -8,7 +8,7 @@ import { peopleHereOf } from '#components/board/live/people.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { EmptyCup, TimerCup } from '#components/ui/timer-cup.tsx'
-import type { Current, Timebox } from '#lib/board/model/state'
+import type { Current, Timebox } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
 

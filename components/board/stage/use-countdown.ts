@@ -2,7 +2,7 @@
 
 import { useCallback, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Instant, Timebox } from '#lib/board/model/state'
+import type { Instant, Timebox } from '#domains/board/model/state'
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8

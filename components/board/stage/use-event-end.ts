@@ -2,8 +2,8 @@
 
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateTopicsFittingInTime, type TopicsThatFit } from '#lib/board/view/topic-time-estimates'
+import type { Instant, Meeting } from '#domains/board/model/state'
+import { estimateTopicsFittingInTime, type TopicsThatFit } from '#domains/board/view/topic-time-estimates'
 
 const tickMs = 1_000
 

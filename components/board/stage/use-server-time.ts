@@ -2,7 +2,7 @@
 
 import { useCallback, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Instant } from '#lib/board/model/state'
+import type { Instant } from '#domains/board/model/state'
 
 /** A value that follows the server's time. Re-renders when it changes, which is checked at every interval. */
 function useServerTime<T extends number | boolean>(select: (now: Instant) => T, intervalMs: number): T {

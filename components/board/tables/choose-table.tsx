@@ -17,7 +17,7 @@ import { cx } from '#components/ui/cx.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { tableLabelOf } from '#lib/board/view/single-table-view'
+import { tableLabelOf } from '#domains/board/view/single-table-view'
 import { t } from '#lib/translation/t'
 import { TableList } from './table-list.tsx'
 

@@ -7,7 +7,7 @@ import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { MAX_TABLES } from '#lib/board/model/state'
+import { MAX_TABLES } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

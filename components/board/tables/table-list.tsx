@@ -7,9 +7,9 @@ import { boardPlace } from '#components/board/live/places.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
-import type { Current } from '#lib/board/model/state'
-import { tableLabelOf } from '#lib/board/view/single-table-view'
-import type { TableView } from '#lib/board/view/view'
+import type { Current } from '#domains/board/model/state'
+import { tableLabelOf } from '#domains/board/view/single-table-view'
+import type { TableView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */

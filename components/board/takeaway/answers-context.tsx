@@ -4,8 +4,8 @@ import { createContext, type ReactNode, use, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { draftOwnerOf } from '#components/board/parts/use-draft.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
-import type { Id } from '#lib/board/model/state'
-import type { TopicView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { TopicView } from '#domains/board/view/view'
 
 /** The viewer's unsent answers to “What should we remember?”. */
 type Answers = {

@@ -2,9 +2,9 @@ import { mayWriteNotes } from '#components/board/live/people.ts'
 import { previousTopicOf } from '#components/board/live/stage-topics.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { mustChooseTable } from '#components/board/live/thumb-vote-state.ts'
-import type { Id } from '#lib/board/model/state'
-import { isVisibleTakeaway } from '#lib/board/view/takeaways'
-import type { TopicView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import { isVisibleTakeaway } from '#domains/board/view/takeaways'
+import type { TopicView } from '#domains/board/view/view'
 
 function hasTakeaway({ index }: BoardState, topicId: Id): boolean {
   return index.linesOf.get(topicId)?.some(isVisibleTakeaway) ?? false

@@ -1,6 +1,6 @@
 import { type RefObject, useEffectEvent, useLayoutEffect } from 'react'
 import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { useAnswers } from './answers-context.tsx'
 
 type Field = RefObject<HTMLTextAreaElement | null>

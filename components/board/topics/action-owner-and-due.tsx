@@ -5,8 +5,8 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { ownerAndDueText } from '#components/board/live/labels-and-formatting.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#lib/board/model/state'
-import type { LineView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { LineView } from '#domains/board/view/view'
 import { t, tIn } from '#lib/translation/t'
 
 export function OwnerAndDueDateFields({

@@ -3,9 +3,9 @@
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
 import { fetchEarlierTopics } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { authorsAreHidden } from '#lib/board/model/state'
-import { earlierTopicKey } from '#lib/board/rules/carry-over'
-import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/topic-origin'
+import { authorsAreHidden } from '#domains/board/model/state'
+import { earlierTopicKey } from '#domains/board/rules/carry-over'
+import type { Earlier, EarlierTopic, Origin } from '#domains/board/view/topic-origin'
 
 type EarlierTopicsValue = {
   waiting: readonly EarlierTopic[]

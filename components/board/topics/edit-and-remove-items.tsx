@@ -7,8 +7,8 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { isModerator } from '#components/board/live/people.ts'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { DialogItem } from '#components/board/parts/menu-items.tsx'
-import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
-import type { TopicView } from '#lib/board/view/view'
+import { isUndiscussedTopic } from '#domains/board/rules/after-meeting'
+import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /** Edit and Withdraw for the viewer's own topic until it is discussed, and else Remove for a moderator. */

@@ -7,7 +7,7 @@ import { bidiIsolate, voteCountText } from '#components/board/live/labels-and-fo
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf, fold } from '#lib/unicode'
 

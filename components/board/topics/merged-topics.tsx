@@ -6,8 +6,8 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { Id } from '#lib/board/model/state'
-import type { Me, TopicView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { Me, TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 type MergedTopic = NonNullable<TopicView['merged']>[number]

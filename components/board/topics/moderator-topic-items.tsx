@@ -4,7 +4,7 @@ import { ArrowDown, ArrowUp, ArrowUpToLine, CircleParking, type IconNode, Merge,
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
-import type { TopicView } from '#lib/board/view/view'
+import type { TopicView } from '#domains/board/view/view'
 import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 import { moveTopic } from './move-topic.ts'

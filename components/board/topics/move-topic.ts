@@ -1,7 +1,7 @@
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
 import { boardPlace } from '#components/board/live/places.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { type Move, moveTopicCommandOf, openTopicIds } from './reorder-topics.ts'
 

@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { isOnBoard } from '#components/board/live/people.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import type { CardSize } from './list.tsx'
 

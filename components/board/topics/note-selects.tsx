@@ -8,7 +8,7 @@ import { bidiIsolate, noteKindLabels } from '#components/board/live/labels-and-f
 import { previousTopicOf } from '#components/board/live/stage-topics.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id, LineKind } from '#lib/board/model/state'
+import type { Id, LineKind } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 // The note's form reads these fields when they change. React still wants a handler on each.

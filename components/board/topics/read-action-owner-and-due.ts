@@ -1,4 +1,4 @@
-import type { LineView } from '#lib/board/view/view'
+import type { LineView } from '#domains/board/view/view'
 
 /** Reads the owner and due date from a note's form. Only notes of the kind "action" have these fields. */
 export function readActionOwnerAndDueDate(data: FormData): Pick<LineView, 'ownerId' | 'due'> {

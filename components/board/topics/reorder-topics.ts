@@ -1,5 +1,5 @@
-import type { Id } from '#lib/board/model/state'
-import type { BoardView } from '#lib/board/view/view'
+import type { Id } from '#domains/board/model/state'
+import type { BoardView } from '#domains/board/view/view'
 
 export type Move = 'up' | 'down' | 'top' | 'end' | { beside: Id; side: 'before' | 'after' }
 

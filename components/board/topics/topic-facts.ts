@@ -1,7 +1,7 @@
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { topicMinutesText } from '#components/ui/topic-minutes.ts'
-import { type Id, votingHasEnded } from '#lib/board/model/state'
+import { type Id, votingHasEnded } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 /** A topic's byline: "Ana", "your topic" or "anonymous". Empty if this viewer may not see the author. */

@@ -5,8 +5,8 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandItem } from '#components/board/parts/menu-items.tsx'
-import { isHiddenUntilVoting } from '#lib/board/model/state'
-import type { TopicView } from '#lib/board/view/view'
+import { isHiddenUntilVoting } from '#domains/board/model/state'
+import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
 /**

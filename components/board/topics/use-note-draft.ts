@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
-import type { LineKind } from '#lib/board/model/state'
-import type { LineView } from '#lib/board/view/view'
+import type { LineKind } from '#domains/board/model/state'
+import type { LineView } from '#domains/board/view/view'
 
 export type LineDraft = { kind: LineKind; text: string; topicId?: string } & Pick<LineView, 'ownerId' | 'due'>
 

@@ -2,9 +2,9 @@
 
 import { useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { SimilarTopics } from '#lib/notes/topics/schema-similar-topics'
+import type { SimilarTopics } from '#domains/notes/topics/schema-similar-topics'
+import { similarityKeywordsOf } from '#domains/search/rules-title-similarity'
 import { paths } from '#lib/paths'
-import { similarityKeywordsOf } from '#lib/search/rules-title-similarity'
 import { t } from '#lib/translation/t'
 
 const debounceMs = 350

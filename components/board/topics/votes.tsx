@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { ownVoteCount } from '#components/board/voting/use-voting.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t, tIn } from '#lib/translation/t'
 
 /** Up to this many votes are drawn as dots. More don't fit on a card, so they get one dot beside their number. */

@@ -5,7 +5,7 @@ import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 

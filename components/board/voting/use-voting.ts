@@ -8,7 +8,7 @@ import { boardPlace } from '#components/board/live/places.ts'
 import { possibleVotesOf, shownVotesLeftOf, votableTopicsOf } from '#components/board/live/possible-votes.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 /** Shown nowhere: the viewer didn't ask for these commands, which must not replace the board's message. */

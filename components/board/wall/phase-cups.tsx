@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
 import { useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
-import type { PhaseClock } from '#lib/board/model/state'
+import type { PhaseClock } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 type VotingProgressCupProps = { people: number; done: number; className: string }

@@ -11,7 +11,7 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-event
 import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
-import { tableLabelOf } from '#lib/board/view/single-table-view'
+import { tableLabelOf } from '#domains/board/view/single-table-view'
 import { formatTime } from '#lib/date-format'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { BoardView } from '#lib/board/view/view'
+import type { BoardView } from '#domains/board/view/view'
 
 /** How long to wait for further changes before the notes are fetched again. */
 const debounceMs = 300

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { AddToCalendarLinks } from '#lib/events/calendar/queries'
+import type { AddToCalendarLinks } from '#domains/events/calendar/queries'
 import { t } from '#lib/translation/t'
 
 type Props = { links: AddToCalendarLinks; isOutsider: boolean }

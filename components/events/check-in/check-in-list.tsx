@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
-import { type CheckInListView, checkInDetails, checkInSummary, searchCheckInList } from '#lib/events/check-in/view'
+import { type CheckInListView, checkInDetails, checkInSummary, searchCheckInList } from '#domains/events/check-in/view'
 import { t } from '#lib/translation/t'
 import { CheckInListRow } from './check-in-row.tsx'
 import { SavingProblems } from './saving-problems.tsx'

@@ -2,8 +2,8 @@ import type { MouseEvent, ReactNode } from 'react'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { useJustChanged } from '#components/ui/use-just-changed.ts'
-import { type CheckInRow, checkInButtonLabel, checkInStatusText } from '#lib/events/check-in/view'
-import { guestDisplayName } from '#lib/events/guests/view'
+import { type CheckInRow, checkInButtonLabel, checkInStatusText } from '#domains/events/check-in/view'
+import { guestDisplayName } from '#domains/events/guests/view'
 import { t } from '#lib/translation/t'
 
 /** How long a button ignores presses after it changed between Check in and Undo. */

@@ -1,4 +1,4 @@
-import type { PendingCheckIn } from '#lib/events/check-in/view'
+import type { PendingCheckIn } from '#domains/events/check-in/view'
 import { paths } from '#lib/paths'
 
 export type CheckInOutcome =

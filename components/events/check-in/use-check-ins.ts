@@ -8,7 +8,7 @@ import {
   type WalkInInput,
   withLatestGuests,
   withPendingCheckIns,
-} from '#lib/events/check-in/view'
+} from '#domains/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'

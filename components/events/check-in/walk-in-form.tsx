@@ -4,7 +4,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
-import { maxWalkInNameLength, type WalkInInput } from '#lib/events/check-in/view'
+import { maxWalkInNameLength, type WalkInInput } from '#domains/events/check-in/view'
 import { tooLongMessage } from '#lib/text-length'
 import { t, tIn } from '#lib/translation/t'
 

@@ -5,7 +5,7 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { Confirmation } from '#lib/events/changes/view'
+import type { Confirmation } from '#domains/events/changes/view'
 import { t } from '#lib/translation/t'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */

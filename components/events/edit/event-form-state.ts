@@ -1,8 +1,8 @@
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { useForm } from '#components/organize/use-form.ts'
-import { questionsToFormRows } from '#lib/events/edit/rules-rsvp-questions'
-import { withRowsToFormValues } from '#lib/events/rules-with'
+import { questionsToFormRows } from '#domains/events/edit/rules-rsvp-questions'
+import { withRowsToFormValues } from '#domains/events/rules-with'
 
 export type EventFormFields = ReturnType<typeof useForm<FormState>>
 

@@ -3,8 +3,8 @@
 import { type ReactNode, useState } from 'react'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
+import type { PictureView } from '#domains/site/pictures/rules'
 import { paths } from '#lib/paths'
-import type { PictureView } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 

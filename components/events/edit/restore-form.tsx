@@ -5,7 +5,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { Confirmation } from '#lib/events/changes/view'
+import type { Confirmation } from '#domains/events/changes/view'
 import { t } from '#lib/translation/t'
 import { ConfirmChange } from './confirm-event-change.tsx'
 

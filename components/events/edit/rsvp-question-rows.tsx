@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
-import { questionSlots } from '#lib/events/rules-rsvp-questions'
+import { questionSlots } from '#domains/events/rules-rsvp-questions'
 import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 import { SelectField } from './select-field.tsx'

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
-import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
+import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#domains/events/pictures/view'
 import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
-import { withLimits, withRowNumbers } from '#lib/events/rules-with'
+import { withLimits, withRowNumbers } from '#domains/events/rules-with'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'

@@ -1,5 +1,5 @@
-import type { RsvpState } from '#lib/events/rules-guest-state'
-import type { SeatMode } from '#lib/events/schema'
+import type { RsvpState } from '#domains/events/rules-guest-state'
+import type { SeatMode } from '#domains/events/schema'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 

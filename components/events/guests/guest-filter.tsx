@@ -9,8 +9,8 @@ import {
   guestStateLabels,
   type InviteeFilter,
   inviteeFilters,
-} from '#lib/events/guests/view'
-import type { InviteeCounts } from '#lib/events/invitations/queries'
+} from '#domains/events/guests/view'
+import type { InviteeCounts } from '#domains/events/invitations/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { answerLabel } from './invitee-table.tsx'

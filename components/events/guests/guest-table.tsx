@@ -17,10 +17,10 @@ import {
   guestSorts,
   guestStateLabels,
   type ManagedGuest,
-} from '#lib/events/guests/view'
-import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/rules-guest-state'
-import { peopleCountText } from '#lib/events/seats-and-waitlist/view'
-import { modeNames } from '#lib/events/view'
+} from '#domains/events/guests/view'
+import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#domains/events/rules-guest-state'
+import { peopleCountText } from '#domains/events/seats-and-waitlist/view'
+import { modeNames } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { OnPhone, Table } from '#components/ui/table.tsx'
-import type { InvitationAnswer, InviteesPage } from '#lib/events/invitations/queries'
+import type { InvitationAnswer, InviteesPage } from '#domains/events/invitations/queries'
 import { t } from '#lib/translation/t'
 
 export const answerLabel = (answer: InvitationAnswer): string =>

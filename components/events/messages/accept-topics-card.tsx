@@ -5,7 +5,7 @@ import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { TopicsToAccept } from '#lib/events/invitations/queries'
+import type { TopicsToAccept } from '#domains/events/invitations/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -1,4 +1,4 @@
-import type { Audience, MessageState } from '#lib/events/messages/rules'
+import type { Audience, MessageState } from '#domains/events/messages/rules'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 

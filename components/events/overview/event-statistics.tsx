@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
-import { seatModes } from '#lib/events/schema'
-import type { EventView } from '#lib/events/view'
+import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
+import { seatModes } from '#domains/events/schema'
+import type { EventView } from '#domains/events/view'
 import { t, tIn } from '#lib/translation/t'
 import { formatRating } from '#lib/wording'
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EventNav, type EventPageKey } from '#components/layout/organize-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import type { ManagedEvent } from '#lib/events/pages/queries'
+import type { ManagedEvent } from '#domains/events/pages/queries'
 import { directionOf } from '#lib/unicode'
 import { EventStatusLine } from './event-status-line.tsx'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
-import type { ManagedEvent } from '#lib/events/pages/queries'
+import type { ManagedEvent } from '#domains/events/pages/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
-import { isMeetingTime } from '#lib/events/rules-meeting-time'
-import type { EventStatus } from '#lib/events/rules-status'
-import { isPast } from '#lib/events/view'
+import { isMeetingTime } from '#domains/events/rules-meeting-time'
+import type { EventStatus } from '#domains/events/rules-status'
+import { isPast } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 
 type Props = {

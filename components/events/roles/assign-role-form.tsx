@@ -6,8 +6,8 @@ import { useForm } from '#components/organize/use-form.ts'
 import { NewMemberHint } from '#components/people/new-member-hint.tsx'
 import { Select, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { eventRoles } from '#lib/events/roles/rules'
-import { roleNames } from '#lib/events/roles/view'
+import { eventRoles } from '#domains/events/roles/rules'
+import { roleNames } from '#domains/events/roles/view'
 import { t } from '#lib/translation/t'
 
 export function AssignRoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { EventWithOpenRoles } from '#domains/events/roles/view'
 import { formatUpcomingDay } from '#lib/date-format'
-import type { EventWithOpenRoles } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CellNote, OnPhone } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { type Moderation, roleNames } from '#lib/events/roles/view'
+import { type Moderation, roleNames } from '#domains/events/roles/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { joinWithAnd, withLabel } from '#lib/wording'

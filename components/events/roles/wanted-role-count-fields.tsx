@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { eventRoles, wantedFields } from '#lib/events/roles/rules'
-import { roleNames } from '#lib/events/roles/view'
+import { eventRoles, wantedFields } from '#domains/events/roles/rules'
+import { roleNames } from '#domains/events/roles/view'
 import { t } from '#lib/translation/t'
 
 /** Fields for how many people an event or a series needs in each role. */

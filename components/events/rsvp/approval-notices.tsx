@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
-import type { GuestState } from '#lib/events/rules-guest-state'
+import type { GuestState } from '#domains/events/rules-guest-state'
 import { t } from '#lib/translation/t'
 
 export function AwaitingApprovalNotice(): ReactNode {

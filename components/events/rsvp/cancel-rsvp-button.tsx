@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import type { EventRole } from '#lib/events/roles/rules'
-import { rolesPhrase } from '#lib/events/roles/view'
-import type { GuestState } from '#lib/events/rules-guest-state'
+import type { EventRole } from '#domains/events/roles/rules'
+import { rolesPhrase } from '#domains/events/roles/view'
+import type { GuestState } from '#domains/events/rules-guest-state'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { useDeviceZone } from '#components/ui/local-time.tsx'
-import { formatDeadline } from '#lib/events/seats-and-waitlist/view'
+import { formatDeadline } from '#domains/events/seats-and-waitlist/view'
 
 type Props = { until: string; timeZone: string; readerZone: string | null }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { isFull } from '#lib/events/seats-and-waitlist/view'
-import type { EventPageView } from '#lib/events/view'
+import { isFull } from '#domains/events/seats-and-waitlist/view'
+import type { EventPageView } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { t } from '#lib/translation/t'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { seatModes } from '#lib/events/schema'
-import { isFull } from '#lib/events/seats-and-waitlist/view'
-import { modeNames, type Pools } from '#lib/events/view'
+import { seatModes } from '#domains/events/schema'
+import { isFull } from '#domains/events/seats-and-waitlist/view'
+import { modeNames, type Pools } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 
 type Props = { pools: Pools; scope: string; chosen: string | null | undefined; errors?: string[] | undefined }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { SeatMode } from '#lib/events/schema'
-import { isFull } from '#lib/events/seats-and-waitlist/view'
-import type { EventPageView } from '#lib/events/view'
+import type { SeatMode } from '#domains/events/schema'
+import { isFull } from '#domains/events/seats-and-waitlist/view'
+import type { EventPageView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

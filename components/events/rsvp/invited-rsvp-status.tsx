@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { InvitationView } from '#lib/events/invitations/view'
+import type { InvitationView } from '#domains/events/invitations/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'

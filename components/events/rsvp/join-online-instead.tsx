@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { freedSeatPolicyOf } from '#lib/events/seats-and-waitlist/rules'
-import type { EventPageView } from '#lib/events/view'
+import { freedSeatPolicyOf } from '#domains/events/seats-and-waitlist/rules'
+import type { EventPageView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

@@ -3,7 +3,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { RsvpLinkView } from '#lib/events/pages/queries'
+import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

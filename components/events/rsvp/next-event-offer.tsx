@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import type { EventPageView } from '#lib/events/view'
+import type { EventPageView } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 import { rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 

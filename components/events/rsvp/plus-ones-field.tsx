@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
-import { freeSeatCount } from '#lib/events/seats-and-waitlist/view'
-import type { EventView } from '#lib/events/view'
+import { freeSeatCount } from '#domains/events/seats-and-waitlist/view'
+import type { EventView } from '#domains/events/view'
 import { t } from '#lib/translation/t'
 
 type Props = {

@@ -7,7 +7,7 @@ import {
   hasCurrentOrFormerText,
   type Question,
   questionSlots,
-} from '#lib/events/rules-rsvp-questions'
+} from '#domains/events/rules-rsvp-questions'
 import type { Draft } from '#lib/http/form-drafts'
 import { t } from '#lib/translation/t'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
-import type { EventView } from '#lib/events/view'
+import type { EventView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/unicode'
 

@@ -1,4 +1,4 @@
-import type { SeatMode } from '#lib/events/schema'
+import type { SeatMode } from '#domains/events/schema'
 import { t } from '#lib/translation/t'
 
 /** @param mode - null unless the event has separate seats */

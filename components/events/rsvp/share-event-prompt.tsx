@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { SharePrompt } from '#components/ui/share-prompt.tsx'
-import type { EventPageView } from '#lib/events/view'
+import type { EventPageView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 
 /** Offers a guest with a seat to share the event, while others can still RSVP. `state` is that of their RSVP. */

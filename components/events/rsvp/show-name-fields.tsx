@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import type { NameChoice } from '#lib/events/view'
+import type { NameChoice } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { t } from '#lib/translation/t'
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { EventRole } from '#lib/events/roles/rules'
-import { rolesPhrase } from '#lib/events/roles/view'
+import type { EventRole } from '#domains/events/roles/rules'
+import { rolesPhrase } from '#domains/events/roles/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 

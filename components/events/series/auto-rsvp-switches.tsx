@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { OnOffForm } from '#components/organize/on-off-form.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { RegularSeriesView } from '#lib/events/pages/queries'
+import type { RegularSeriesView } from '#domains/events/pages/queries'
 import { t } from '#lib/translation/t'
 
 type Props = { series: readonly RegularSeriesView[]; action: FormAction }

@@ -3,7 +3,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { SeriesDate } from '#lib/events/series/view'
+import type { SeriesDate } from '#domains/events/series/view'
 import { t } from '#lib/translation/t'
 
 type Props = { seriesId: string; dates: readonly SeriesDate[]; publish: FormAction }

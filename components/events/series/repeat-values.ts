@@ -1,5 +1,5 @@
 import type { FormValues } from '#components/organize/form-state.ts'
-import { monthlyPatternOf, type Pattern, repeats } from '#lib/events/recurrence/rules'
+import { monthlyPatternOf, type Pattern, repeats } from '#domains/events/recurrence/rules'
 
 // The "Repeats" values of the new-event form. The browser loads this file, so it must not import Zod.
 

@@ -3,7 +3,7 @@ import type { EventFormFields } from '#components/events/edit/event-form-state.t
 import { SelectField } from '#components/events/edit/select-field.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
-import { maxEventsAhead } from '#lib/events/recurrence/rules'
+import { maxEventsAhead } from '#domains/events/recurrence/rules'
 import { t } from '#lib/translation/t'
 
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']

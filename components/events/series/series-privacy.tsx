@@ -5,8 +5,8 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { chathamHouseCheckbox } from '#components/site/board-settings-checkboxes.ts'
 import { admissionLabels, useAdmissionOptions } from '#components/site/board-settings-fields.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
-import { privacyNames } from '#lib/events/series/rules-privacy'
-import type { Admission } from '#lib/site/view'
+import { privacyNames } from '#domains/events/series/rules-privacy'
+import type { Admission } from '#domains/site/view'
 import { t } from '#lib/translation/t'
 
 /** Selects instead of checkboxes, because an edit keeps a setting that it leaves out. */

@@ -3,7 +3,7 @@ import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { PendingAddressChange as Waiting } from '#lib/people/account/view'
+import type { PendingAddressChange as Waiting } from '#domains/people/account/view'
 import { t } from '#lib/translation/t'
 import { type ResendAction, ResendEmailChangeForm } from './resend-email-change-form.tsx'
 

@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { PendingAddressChange } from '#lib/people/account/view'
+import type { PendingAddressChange } from '#domains/people/account/view'
 import { t } from '#lib/translation/t'
 
 export type ResendState = FormState & { sentAt?: number }

@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Select } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { OfferState } from '#lib/people/offers/view'
+import type { OfferState } from '#domains/people/offers/view'
 import { t } from '#lib/translation/t'
 
 type Props = {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { offerFormFor, offerKinds } from '#domains/people/offers/view-forms'
 import { paths } from '#lib/paths'
-import { offerFormFor, offerKinds } from '#lib/people/offers/view-forms'
 
 export function GetInvolvedCards(): ReactNode {
   return (

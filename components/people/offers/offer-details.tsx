@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { labeledAnswersOf, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
+import { labeledAnswersOf, type OfferKind, offerFormFor } from '#domains/people/offers/view-forms'
 
 /** The answers in an offer’s form, as plain text. */
 export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {

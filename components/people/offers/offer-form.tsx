@@ -5,9 +5,9 @@ import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { type OfferField, type OfferKind, offerFormFor } from '#domains/people/offers/view-forms'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
-import { type OfferField, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 import { t } from '#lib/translation/t'
 
 type Props = {

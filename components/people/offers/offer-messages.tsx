@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
-import type { OfferMessage } from '#lib/people/offers/view'
+import type { OfferMessage } from '#domains/people/offers/view'
 import { t } from '#lib/translation/t'
 
 type Props = { messages: readonly OfferMessage[]; zone: string; children?: (message: OfferMessage) => ReactNode }

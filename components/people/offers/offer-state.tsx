@@ -3,7 +3,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type OfferState, offerStateNames, offerStates } from '#lib/people/offers/view'
+import { type OfferState, offerStateNames, offerStates } from '#domains/people/offers/view'
 import { t } from '#lib/translation/t'
 
 const tones = { new: 'now', talking: 'quiet', planned: 'yes', done: 'quiet', declined: 'quiet' } as const

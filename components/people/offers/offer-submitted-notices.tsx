@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import type { OfferKind } from '#domains/people/offers/view-forms'
 import type { SentForm } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
-import type { OfferKind } from '#lib/people/offers/view-forms'
 import { t } from '#lib/translation/t'
 
 type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null; sentTo: SentForm | null }

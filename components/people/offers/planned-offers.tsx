@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { ListedOffer } from '#domains/people/offers/view'
+import { offerSummaryOf } from '#domains/people/offers/view-forms'
 import { paths } from '#lib/paths'
-import type { ListedOffer } from '#lib/people/offers/view'
-import { offerSummaryOf } from '#lib/people/offers/view-forms'
 import { t } from '#lib/translation/t'
 
 export function OffersPlannedForEvent({ offers }: { offers: readonly ListedOffer[] }): ReactNode {

@@ -5,8 +5,8 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { MatchedTalk, TalkMatch } from '#domains/people/offers/view'
 import { paths } from '#lib/paths'
-import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
 import { t } from '#lib/translation/t'
 
 type Props = {

@@ -12,7 +12,7 @@ import { mailtoLink } from '#components/ui/mailto.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { ReportView } from '#lib/people/conduct-reports'
+import type { ReportView } from '#domains/people/conduct-reports'
 import { t, tIn } from '#lib/translation/t'
 
 type Props = {

@@ -4,7 +4,7 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
-import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
+import { type Subscriber, subscriptionOriginLabel } from '#domains/people/subscriptions/view'
 import { t, tIn } from '#lib/translation/t'
 
 type Props = { subscriber: Subscriber; zone: string; remove: FormAction }

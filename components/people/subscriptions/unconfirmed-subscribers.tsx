@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
+import type { UnconfirmedImports } from '#domains/people/subscriptions/view'
 import { t } from '#lib/translation/t'
 
 /**

@@ -1,11 +1,11 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { maxBackupAgeMs } from '#domains/health/rules'
 import { formatCliCommand } from '#lib/cli/command/data-folder'
 import { readCopyState } from '#lib/db/backup/copy-state'
 import { verifyBackup } from '#lib/db/backup/restore'
 import { findNewestBackup } from '#lib/db/backup/save-and-rotate'
 import { type Env, isCopyCommand } from '#lib/env'
-import { maxBackupAgeMs } from '#lib/health/rules'
 import { type Finding, fine, problem, unknown } from './finding.ts'
 
 const backupsOff = unknown('BACKUPS is off. Make sure that your database is backed up in another way.')

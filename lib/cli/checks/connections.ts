@@ -2,10 +2,10 @@ import { once } from 'node:events'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
 import { createTransport, type SendMailOptions } from 'nodemailer'
+import type { Health } from '#domains/health/queries'
+import { type MailSetting, toMailFailure } from '#domains/mail/rules-delivery-failures'
+import { type SendingSite, transportOptions } from '#domains/mail/rules-smtp-options'
 import { type Env, localUrl } from '#lib/env'
-import type { Health } from '#lib/health/queries'
-import { type MailSetting, toMailFailure } from '#lib/mail/rules-delivery-failures'
-import { type SendingSite, transportOptions } from '#lib/mail/rules-smtp-options'
 import { type Finding, fine, problem, unknown } from './finding.ts'
 
 const timeoutMs = 10_000

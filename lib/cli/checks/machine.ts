@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { checkPictures } from '#domains/health/rules'
 import { runChildProgram } from '#lib/cli/command/run'
 import { measureDiskSpace } from '#lib/db/disk-space'
-import { checkPictures } from '#lib/health/rules'
 import { canDrawPictures } from '#lib/images/can-draw'
 import { usableMemory } from '../../programs/memory.mjs'
 import { type Finding, fine, problem, unknown } from './finding.ts'

@@ -15,24 +15,24 @@ export async function ensureInitialData(env: Env): Promise<void> {
   setBackupSaver({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
   if (env.mode === 'local') {
     // These imports are dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
-    const { scheduleUpcomingSampleEvents } = await import('#lib/sample/schedule-upcoming-events')
-    const { hasNoCommunity } = await import('#lib/sample/queries')
+    const { scheduleUpcomingSampleEvents } = await import('#domains/sample/schedule-upcoming-events')
+    const { hasNoCommunity } = await import('#domains/sample/queries')
     if (await hasNoCommunity()) {
       // Loaded lazily, because it imports all languages of the code highlighter.
-      const { seedSample } = await import('#lib/sample/seed')
+      const { seedSample } = await import('#domains/sample/seed')
       await seedSample()
       printStep('loaded the sample community')
     }
     await scheduleUpcomingSampleEvents()
   } else {
-    const { markLocalMailUnsent } = await import('#lib/sample/leave-local-mode')
+    const { markLocalMailUnsent } = await import('#domains/sample/leave-local-mode')
     const count = await markLocalMailUnsent()
     if (count > 0) printStep(`emptied the local mailbox: ${formatCount(count, 'email')} never reached anyone`)
   }
-  const { storeAllEventUids } = await import('#lib/events/calendar/calendar-uids')
+  const { storeAllEventUids } = await import('#domains/events/calendar/calendar-uids')
   await storeAllEventUids()
   if (env.organizerEmail) {
-    const { ensureFirstOrganizer } = await import('#lib/people/manage/commands-make-organizer')
+    const { ensureFirstOrganizer } = await import('#domains/people/manage/commands-make-organizer')
     await ensureFirstOrganizer(env.organizerEmail)
   }
 }

@@ -51,7 +51,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         ...(after && { takesOver: () => stopOldVersion(after) }),
       })
       // After an upgrade, retry waiting emails: the old worker may just have tried them with the old settings.
-      if (after) await (await import('#lib/mail/send')).retryWaitingMails()
+      if (after) await (await import('#domains/mail/send')).retryWaitingMails()
       return { worker, server, unregister: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {
       await worker?.stop()
@@ -102,7 +102,7 @@ export function currentVersionFolder(build: string): string {
 /** Starts the health checks and, in a process with a worker, the daily backup. */
 export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWorker: boolean }): Promise<void> {
   await lifecycle.open(
-    async () => (await import('#lib/health/monitor')).startHealthMonitor(options),
+    async () => (await import('#domains/health/monitor')).startHealthMonitor(options),
     (started) => started.stop(),
   )
 }
@@ -111,8 +111,8 @@ export async function startJobWorker(): Promise<{ stop(): Promise<void> }> {
   const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
     import('#lib/jobs/worker'),
     import('#domains/wire'),
-    import('#lib/mail/transport'),
-    import('#lib/mail/send'),
+    import('#domains/mail/transport'),
+    import('#domains/mail/send'),
   ])
   await retryWaitingMails()
   const worker = await startWorker(workers)

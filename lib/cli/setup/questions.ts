@@ -4,10 +4,10 @@ import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
 import { domainToASCII } from 'node:url'
 import { parseArgs } from 'node:util'
+import type { SendingSite } from '#domains/mail/rules-smtp-options'
 import type { Finding } from '#lib/cli/checks/finding'
 import { typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
-import type { SendingSite } from '#lib/mail/rules-smtp-options'
 import { decodeFile } from '../bootstrap/env-file.mjs'
 
 /** Whether `npm run deploy` runs this setup. */

@@ -68,7 +68,7 @@ function searchesFiles({ path, text }: Source): boolean {
   return path.startsWith('tests/') && /\bglobSync\(/.test(text)
 }
 
-/** For lib/board/queries.ts: lib/board and lib. */
+/** For lib/domains/board/queries.ts: lib/domains/board and lib. */
 function foldersOf(path: string): string[] {
   const folder = dirname(path)
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
-import type { Board } from '#lib/board/model/state'
-import { type BoardView, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { type BoardView, viewBoard } from '#domains/board/view/view'
 import { roomTopics } from '#tests/support/board/full-room'
 import { aMeeting } from '#tests/support/database/dump'
 import { aBoard, act, by, type CommandDraft, site } from '#tests/unit/board/boards'

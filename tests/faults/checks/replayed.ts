@@ -1,4 +1,4 @@
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { clientsHoldTheView } from '#tests/faults/checks/held'
 import { type LogRow, replay, withoutWords } from '#tests/support/board/replay'
 

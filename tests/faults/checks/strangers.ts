@@ -1,4 +1,4 @@
-import type { Id } from '#lib/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { keyOf, type LogLine, rowsById, type Sent } from '#tests/faults/history'
 import { ofTheSite } from '#tests/unit/board/histories'
 

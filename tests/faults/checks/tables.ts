@@ -1,9 +1,15 @@
-import { applyEvents } from '#lib/board/decide/decide'
-import type { LoggedEvent } from '#lib/board/model/board-events'
-import type { Board, Id, Instant } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { moderatesThisBoard } from '#lib/board/rules/policy'
-import { nextTimers } from '#lib/board/view/next-timer'
+import { applyEvents } from '#domains/board/decide/decide'
+import type { LoggedEvent } from '#domains/board/model/board-events'
+import type { Board, Id, Instant } from '#domains/board/model/state'
+import {
+  runningTopicsOf,
+  tableNumberOf,
+  tableNumbers,
+  tableStateOf,
+  thumbVoteAtTable,
+} from '#domains/board/model/tables'
+import { moderatesThisBoard } from '#domains/board/rules/policy'
+import { nextTimers } from '#domains/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
 import { withEmptyTexts } from '#tests/support/board/logged-events'
 

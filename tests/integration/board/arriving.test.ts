@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Claim } from '#lib/board/context/guest-cookie'
-import { Hub } from '#lib/board/live/hub'
-import type { BoardRequest } from '#lib/board/write/board-change-request'
-import { runCommandBatch } from '#lib/board/write/run-batch'
+import type { Claim } from '#domains/board/context/guest-cookie'
+import { Hub } from '#domains/board/live/hub'
+import type { BoardRequest } from '#domains/board/write/board-change-request'
+import { runCommandBatch } from '#domains/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {

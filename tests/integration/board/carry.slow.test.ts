@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
+import { runBoardCommand } from '#domains/board/commands'
+import { carryOverTopicForMember } from '#domains/board/commands-carry-over'
+import { getCarryOverTopicTitles, getEarlierTopics } from '#domains/board/queries-carry-over'
+import { deleteOwnAccount } from '#domains/privacy/commands'
+import { getOwnData } from '#domains/privacy/queries'
 import { visitor } from '#lib/auth/actor'
-import { runBoardCommand } from '#lib/board/commands'
-import { carryOverTopicForMember } from '#lib/board/commands-carry-over'
-import { getCarryOverTopicTitles, getEarlierTopics } from '#lib/board/queries-carry-over'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { deleteOwnAccount } from '#lib/privacy/commands'
-import { getOwnData } from '#lib/privacy/queries'
 import {
   aBoard,
   aCommand,

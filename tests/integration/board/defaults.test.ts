@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { getPrivacy, setPrivacy } from '#domains/board/privacy'
+import { getBoard } from '#domains/board/queries'
+import { type BoardDefaults, defaultBoard } from '#domains/site/schema-board-defaults'
 import { visitor } from '#lib/auth/actor'
-import { getPrivacy, setPrivacy } from '#lib/board/privacy'
-import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
-import { type BoardDefaults, defaultBoard } from '#lib/site/schema-board-defaults'
 import { aBoard, accepted, aMember, run, stranger } from '#tests/integration/support/board'
 import { anEvent, day, fromNow } from '#tests/support/community/factories'
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { joinBoard } from '#domains/board/commands'
+import { getBoard } from '#domains/board/queries'
+import { getEventRatings } from '#domains/notes/feedback/feedback'
 import { visitor } from '#lib/auth/actor'
-import { joinBoard } from '#lib/board/commands'
-import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { getEventRatings } from '#lib/notes/feedback/feedback'
 import { aBoard, accepted, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
 
 /** A closed board with two remaining topics and the participants Ana, Bo and Cy. */

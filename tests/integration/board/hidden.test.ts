@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
+import { runBoardCommand } from '#domains/board/commands'
+import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
+import { type Board, newBoard } from '#domains/board/model/state'
+import { getBoard, getPublicTopicsOfEvent } from '#domains/board/queries'
+import { readBoard } from '#domains/board/store/read'
+import { saveNotes } from '#domains/notes/editing/commands'
+import { draftNotesFromBoard } from '#domains/notes/editing/commands-draft-from-board'
+import { getNotesForEditor } from '#domains/notes/queries'
 import type { Actor } from '#lib/auth/actor'
-import { runBoardCommand } from '#lib/board/commands'
-import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
-import { type Board, newBoard } from '#lib/board/model/state'
-import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
-import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { saveNotes } from '#lib/notes/editing/commands'
-import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
-import { getNotesForEditor } from '#lib/notes/queries'
 import {
   aBoard,
   aCommand,

@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest'
-import { Hub } from '#lib/board/live/hub'
+import { Hub } from '#domains/board/live/hub'
 
 /** A hub whose periodic look at the database the test triggers. */
 export function aHub(): { central: Hub; look(): void } {

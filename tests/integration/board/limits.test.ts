@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { runBoardCommand } from '#lib/board/commands'
-import { getBoard } from '#lib/board/queries'
-import { lockBoard } from '#lib/board/store/read'
-import { openBoardStream } from '#lib/board/stream'
+import { runBoardCommand } from '#domains/board/commands'
+import { getBoard } from '#domains/board/queries'
+import { lockBoard } from '#domains/board/store/read'
+import { openBoardStream } from '#domains/board/stream'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {

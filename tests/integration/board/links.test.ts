@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { getNewUrlsFromBoards } from '#domains/board/queries-urls-in-notes'
+import { dismissSuggestedUrl } from '#domains/resources/commands-resources'
 import type { Actor } from '#lib/auth/actor'
-import { getNewUrlsFromBoards } from '#lib/board/queries-urls-in-notes'
 import { db } from '#lib/db/client'
-import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/integration/support/board'
 
 const actorOf = (id: string, role: 'member' | 'organizer'): Actor => ({

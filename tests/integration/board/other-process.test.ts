@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { getBoard } from '#lib/board/queries'
-import type { BoardView } from '#lib/board/view/view'
+import { getBoard } from '#domains/board/queries'
+import type { BoardView } from '#domains/board/view/view'
 import { db } from '#lib/db/client'
 import { aBoard, accepted, aGuest, aTopic, run, type Seen, stranger, watch } from '#tests/integration/support/board'
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { joinBoard, proposeTopicForMember, runBoardCommand } from '#lib/board/commands'
-import type { Claim } from '#lib/board/context/guest-cookie'
-import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
-import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
+import { joinBoard, proposeTopicForMember, runBoardCommand } from '#domains/board/commands'
+import type { Claim } from '#domains/board/context/guest-cookie'
+import { getBoard, getPublicTopicsOfEvent } from '#domains/board/queries'
+import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { Hub } from '#lib/board/live/hub'
-import { getBoard } from '#lib/board/queries'
-import { Presence } from '#lib/board/write/presence-tracker'
+import { Hub } from '#domains/board/live/hub'
+import { getBoard } from '#domains/board/queries'
+import { Presence } from '#domains/board/write/presence-tracker'
 import { db } from '#lib/db/client'
 import { aBoard, accepted, aGuest, aMember, run, stranger, watch } from '#tests/integration/support/board'
 

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it, vi } from 'vitest'
+import { liveBoardHub } from '#domains/board/live/hub'
 import { sessionCookie } from '#lib/auth/session'
-import { liveBoardHub } from '#lib/board/live/hub'
 import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'

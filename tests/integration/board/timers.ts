@@ -1,6 +1,6 @@
-import type { Id } from '#lib/board/model/state'
-import { nextTimer, type TimerState } from '#lib/board/view/next-timer'
-import { type ScheduledCommand, timerCommandOf } from '#lib/board/write/timers'
+import type { Id } from '#domains/board/model/state'
+import { nextTimer, type TimerState } from '#domains/board/view/next-timer'
+import { type ScheduledCommand, timerCommandOf } from '#domains/board/write/timers'
 
 /** The command that the server sends at the board's next timer. */
 export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { runBoardCommand } from '#lib/board/commands'
-import { getBoard } from '#lib/board/queries'
+import { runBoardCommand } from '#domains/board/commands'
+import { getBoard } from '#domains/board/queries'
 import { db } from '#lib/db/client'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
 

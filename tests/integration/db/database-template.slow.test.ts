@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { getBoard } from '#lib/board/queries'
-import { onBoardChange } from '#lib/board/write/change-listeners'
+import { getBoard } from '#domains/board/queries'
+import { onBoardChange } from '#domains/board/write/change-listeners'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, aGuest, aTopic } from '#tests/integration/support/board'

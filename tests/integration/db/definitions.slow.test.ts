@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { indexKindValuesOf, itemKinds } from '#domains/search/rules-searchable-kinds'
 import { diffSchema } from '#lib/db/migrate/diff'
 import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/sql-functions-and-triggers'
-import { indexKindValuesOf, itemKinds } from '#lib/search/rules-searchable-kinds'
 import { emptyDatabase } from '#tests/integration/support/other-database'
 import { databaseUrl } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'

@@ -3,9 +3,9 @@ import { beforeEach, expect, it } from 'vitest'
 import { GET as getBoard } from '#app/api/boards/[boardId]/route'
 import { POST as postDecline } from '#app/api/invitations/[token]/decline/route'
 import { POST as postInvitation } from '#app/api/invitations/[token]/route'
+import { getRememberedSeat, openSeatLink } from '#domains/events/rsvp/remembered-seat'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getRememberedSeat, openSeatLink } from '#lib/events/rsvp/remembered-seat'
 import { Browser, openReleasedSite } from '#tests/integration/db/released-site'
 
 // Links and cookies that 0.6.0 made. tests/fixtures/releases/README.md says whose they are.

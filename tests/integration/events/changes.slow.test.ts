@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest'
-import { workers } from '#domains/wire'
-import { db } from '#lib/db/client'
-import { getOutdatedMails, previewEditOrStatusChange } from '#lib/events/changes/queries'
-import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
-import type { Choices } from '#lib/events/changes/schema'
+import { getOutdatedMails, previewEditOrStatusChange } from '#domains/events/changes/queries'
+import { needsConfirmation } from '#domains/events/changes/rules-needs-confirmation'
+import type { Choices } from '#domains/events/changes/schema'
 import {
   cancelEvent,
   createEvent,
@@ -12,14 +10,16 @@ import {
   publishEvent,
   restoreEvent,
   unpublishEvent,
-} from '#lib/events/edit/commands'
-import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
-import { messageBody } from '#lib/events/messages/schema'
-import { queueWebhookDeliveries } from '#lib/events/organize/commands-webhooks'
-import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { eventBody } from '#lib/events/schema'
-import type { SeatChoices } from '#lib/events/seats-and-waitlist/commands-seat-or-waitlist'
-import { saveVenue } from '#lib/events/venue/venue'
+} from '#domains/events/edit/commands'
+import { queueMessageMails, saveOrSendMessage } from '#domains/events/messages/commands'
+import { messageBody } from '#domains/events/messages/schema'
+import { queueWebhookDeliveries } from '#domains/events/organize/commands-webhooks'
+import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { eventBody } from '#domains/events/schema'
+import type { SeatChoices } from '#domains/events/seats-and-waitlist/commands-seat-or-waitlist'
+import { saveVenue } from '#domains/events/venue/venue'
+import { workers } from '#domains/wire'
+import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
 import { invitations } from '#tests/integration/support/invitations'

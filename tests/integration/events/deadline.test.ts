@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { addGuest } from '#domains/events/guests/commands'
+import { getEvent } from '#domains/events/pages/queries'
+import { cancelRsvpByLink, requestRsvp, rsvpAsMember, undoCancelByLink } from '#domains/events/rsvp/commands'
+import type { RsvpAction } from '#domains/events/schema'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { addGuest } from '#lib/events/guests/commands'
-import { getEvent } from '#lib/events/pages/queries'
-import { cancelRsvpByLink, requestRsvp, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
-import type { RsvpAction } from '#lib/events/schema'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import {
   aMember,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { embedSnippets } from '#domains/events/lists/view-embed'
 import { db } from '#lib/db/client'
-import { embedSnippets } from '#lib/events/lists/view-embed'
 import { anEvent } from '#tests/support/community/factories'
 import { GET as getPicture } from '../../../app/embed/picture.png/route.ts'
 import { GET as getEmbed } from '../../../app/embed/route.ts'

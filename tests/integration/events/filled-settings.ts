@@ -1,4 +1,4 @@
-import type { SettingName } from '#lib/events/schema-settings'
+import type { SettingName } from '#domains/events/schema-settings'
 
 /** A value for every setting of a hybrid event, as a form sends it. None is the setting's `initial`. */
 export const filledSettings: Record<SettingName, string> = {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { requestSignIn, signInByLink } from '#domains/people/commands'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { requestSignIn, signInByLink } from '#lib/people/commands'
 import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import {

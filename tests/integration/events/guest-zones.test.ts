@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { previewEditOrStatusChange } from '#domains/events/changes/queries'
+import { editEvent } from '#domains/events/edit/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { eventBody } from '#domains/events/schema'
 import { db } from '#lib/db/client'
-import { previewEditOrStatusChange } from '#lib/events/changes/queries'
-import { editEvent } from '#lib/events/edit/commands'
-import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { eventBody } from '#lib/events/schema'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
 const noon = { date: '2098-01-15', startTime: '12:00', endTime: '13:00', timeZone: 'America/Los_Angeles' }

@@ -1,8 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import { getEvent } from '#lib/events/pages/queries'
+import { getEvent } from '#domains/events/pages/queries'
 import {
   acceptModeratorInvitations,
   assignModerator,
@@ -10,10 +8,12 @@ import {
   getModeratedEvents,
   unassignModerator,
   withdrawModeratorInvitation,
-} from '#lib/events/roles/moderators'
+} from '#domains/events/roles/moderators'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#domains/people/account/email-change'
+import { requestSignIn } from '#domains/people/commands'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
-import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
-import { requestSignIn } from '#lib/people/commands'
 import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 import { POST as signInWithLink } from '../../../app/api/sign-in/link/route.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { accepted, aTopic, run } from '#tests/integration/support/board'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'

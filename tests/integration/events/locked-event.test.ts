@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { db, transaction } from '#lib/db/client'
-import { lockSeats } from '#lib/events/seats-and-waitlist/store'
 import { anEvent } from '#tests/support/community/factories'
 
 it('reads the same event with its lock as Prisma does without', async () => {

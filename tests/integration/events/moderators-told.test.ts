@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { publishEvent } from '#lib/events/edit/commands'
-import { assignModerator, unassignModerator } from '#lib/events/roles/moderators'
-import { setRole } from '#lib/people/commands'
+import { publishEvent } from '#domains/events/edit/commands'
+import { assignModerator, unassignModerator } from '#domains/events/roles/moderators'
+import { setRole } from '#domains/people/commands'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
 import { aMember, anEvent, day, fromNow, valued } from '#tests/support/community/factories'
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
+import { readNameChoice } from '#domains/events/rsvp/name-choice'
+import { listPublicGuestNames } from '#domains/events/store-guest-names'
 import { db } from '#lib/db/client'
-import { readNameChoice } from '#lib/events/rsvp/name-choice'
-import { listPublicGuestNames } from '#lib/events/store-guest-names'
 import { rowsReadBy } from '#tests/integration/events/rows-read'
 import { anEvent, aPerson } from '#tests/support/community/factories'
 

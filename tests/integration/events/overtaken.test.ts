@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { editEvent } from '#domains/events/edit/commands'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { eventBody } from '#domains/events/schema'
 import { db } from '#lib/db/client'
-import { editEvent } from '#lib/events/edit/commands'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { eventBody } from '#lib/events/schema'
 import { deliver, mailbox } from '#tests/integration/support/mails'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { cancelRsvpByLink, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { resendRsvpLink } from '#domains/events/rsvp/resend-link'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
 

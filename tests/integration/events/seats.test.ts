@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import type { Event } from '#lib/db/generated/client'
-import { retryDuringOutage } from '#lib/db/outage'
-import { readEvent } from '#lib/events/lists/store'
-import { getEvent } from '#lib/events/pages/queries'
+import { readEvent } from '#domains/events/lists/store'
+import { getEvent } from '#domains/events/pages/queries'
 import {
   cancelRsvpAsMember,
   cancelRsvpByLink,
   rsvpAsMember,
   undoCancelAsMember,
   undoCancelByLink,
-} from '#lib/events/rsvp/commands'
-import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
-import type { EventPageView } from '#lib/events/view'
+} from '#domains/events/rsvp/commands'
+import { getMyUndoCancelPreview } from '#domains/events/rsvp/queries-undo-cancellation'
+import type { EventPageView } from '#domains/events/view'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import { retryDuringOutage } from '#lib/db/outage'
 import { deliver, mailbox, outbox, queued } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'

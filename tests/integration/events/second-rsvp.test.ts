@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { addGuest, removeGuest } from '#domains/events/guests/commands'
+import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { cancelRsvpByLink } from '#domains/events/rsvp/commands'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { addGuest, removeGuest } from '#lib/events/guests/commands'
-import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 

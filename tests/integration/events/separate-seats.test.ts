@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import type { Event } from '#lib/db/generated/client'
-import { getPersonalCalendarFeed } from '#lib/events/calendar/feeds'
-import { editEvent } from '#lib/events/edit/commands'
+import { getPersonalCalendarFeed } from '#domains/events/calendar/feeds'
+import { editEvent } from '#domains/events/edit/commands'
 import {
   getEvent,
   getEventIcsFile,
   getEventWithGuestCounts,
   getMeetingUrl,
   getRsvpLinkPageData,
-} from '#lib/events/pages/queries'
-import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
-import { eventBody, type RsvpAction } from '#lib/events/schema'
-import { getCalendarToken } from '#lib/people/account/personal-calendar-url'
+} from '#domains/events/pages/queries'
+import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#domains/events/rsvp/commands'
+import { eventBody, type RsvpAction } from '#domains/events/schema'
+import { getCalendarToken } from '#domains/people/account/personal-calendar-url'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { deliver, mailbox, outbox, wordsOf } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'

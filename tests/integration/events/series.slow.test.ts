@@ -1,23 +1,20 @@
 import { expect, it } from 'vitest'
 import type { z } from 'zod'
-import { visitor } from '#lib/auth/actor'
-import { localDateOf } from '#lib/dates'
-import { db } from '#lib/db/client'
-import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#lib/events/edit/commands'
-import { listAllSeries, readSeries } from '#lib/events/pages/api'
-import { monthlyPatternOf } from '#lib/events/recurrence/rules'
-import { seatRegulars, setOwnRegularStatus } from '#lib/events/regulars/commands'
-import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { eventBody } from '#lib/events/schema'
+import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#domains/events/edit/commands'
+import { listAllSeries, readSeries } from '#domains/events/pages/api'
+import { monthlyPatternOf } from '#domains/events/recurrence/rules'
+import { seatRegulars, setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { eventBody } from '#domains/events/schema'
 import {
   createSeries,
   editSeries,
   publishSeriesDrafts,
   restoreSeriesDate,
   skipSeriesDate,
-} from '#lib/events/series/commands'
-import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-create-events'
-import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
+} from '#domains/events/series/commands'
+import { createMissingEventsOfAllSeries } from '#domains/events/series/commands-create-events'
+import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
 import {
   getEditableSeries,
   getSeriesForOrganizer,
@@ -25,8 +22,11 @@ import {
   listSeries,
   previewSeriesEdit,
   previewSeriesEnd,
-} from '#lib/events/series/queries'
-import { seriesBody, seriesEditBody } from '#lib/events/series/schema'
+} from '#domains/events/series/queries'
+import { seriesBody, seriesEditBody } from '#domains/events/series/schema'
+import { visitor } from '#lib/auth/actor'
+import { localDateOf } from '#lib/dates'
+import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { invitations } from '#tests/integration/support/invitations'
 import { deliver, jobs, mailbox } from '#tests/integration/support/mails'

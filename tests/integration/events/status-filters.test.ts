@@ -1,6 +1,4 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { db } from '#lib/db/client'
-import { type Event, EventStatus, type Prisma } from '#lib/db/generated/client'
 import {
   canceledEvents,
   eventStatuses,
@@ -10,7 +8,9 @@ import {
   publicEvents,
   publishedAndUpcomingEvents,
   publishedEvents,
-} from '#lib/events/rules-status'
+} from '#domains/events/rules-status'
+import { db } from '#lib/db/client'
+import { type Event, EventStatus, type Prisma } from '#lib/db/generated/client'
 import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 
 type Filter = { sql: string; where: Prisma.EventWhereInput; holds: (event: Event) => boolean; wanted: string[] }

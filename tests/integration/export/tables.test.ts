@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { listNames, recordSchemas, siteRecord, sqlTables } from '#domains/export/community/schema'
 import { db } from '#lib/db/client'
-import { listNames, recordSchemas, siteRecord, sqlTables } from '#lib/export/community/schema'
 
-// A new table or column must be added to lib/export/community/schema.ts, or be listed here. docs/export.md says what only a
+// A new table or column must be added to lib/domains/export/community/schema.ts, or be listed here. docs/export.md says what only a
 // backup holds.
 
 const words = (text: string) => text.trim().split(/\s+/)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { addPerson } from '#domains/import/people/commands-add-person'
+import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import { db } from '#lib/db/client'
-import { addPerson } from '#lib/import/people/commands-add-person'
-import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { queued } from '#tests/integration/support/mails'
 import { aMember, aPerson, codeOf, valued } from '#tests/support/community/factories'
 

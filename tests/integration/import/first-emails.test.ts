@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { announceEvent, queueAnnouncementMails } from '#domains/events/invitations/commands'
+import { sendDueInvitationsAndReminders } from '#domains/events/reminders/commands'
+import { acceptInvitation } from '#domains/events/rsvp/invitation'
+import { importFile } from '#domains/import/run/commands'
 import { db } from '#lib/db/client'
-import { announceEvent, queueAnnouncementMails } from '#lib/events/invitations/commands'
-import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
-import { acceptInvitation } from '#lib/events/rsvp/invitation'
-import { importFile } from '#lib/import/run/commands'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, day, fromNow, rsvpsOf, valued } from '#tests/support/community/factories'
 

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
+import { approveGuest, removeGuest } from '#domains/events/guests/commands'
+import { guestState } from '#domains/events/rules-guest-state'
+import { importFile } from '#domains/import/run/commands'
+import type { ImportOptions } from '#domains/import/schema'
+import {
+  applySubscriptionLinkAction,
+  removeSubscriber,
+  setOwnSubscription,
+} from '#domains/people/subscriptions/commands'
+import { getUnconfirmedImportedPeople } from '#domains/people/subscriptions/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { approveGuest, removeGuest } from '#lib/events/guests/commands'
-import { guestState } from '#lib/events/rules-guest-state'
 import { newId } from '#lib/ids'
-import { importFile } from '#lib/import/run/commands'
-import type { ImportOptions } from '#lib/import/schema'
-import { applySubscriptionLinkAction, removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/community/factories'
 

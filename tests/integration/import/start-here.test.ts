@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { importFile } from '#domains/import/run/commands'
+import type { ImportOptions } from '#domains/import/schema'
+import { listStartHere } from '#domains/resources/library/start-here'
 import { db } from '#lib/db/client'
-import { importFile } from '#lib/import/run/commands'
-import type { ImportOptions } from '#lib/import/schema'
-import { listStartHere } from '#lib/resources/library/start-here'
 import { valued } from '#tests/support/community/factories'
 import { type Files, uploadOf } from '#tests/support/text/imports'
 

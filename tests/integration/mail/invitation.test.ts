@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { cancelRsvpByLink, undoCancelByLink } from '#domains/events/rsvp/commands'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { invitations } from '#tests/integration/support/invitations'
 import { deliver, mailbox } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
+import { seedEmptySite } from '#domains/sample/seed'
+import type { SiteAccess } from '#domains/site/view'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { paths } from '#lib/paths'
-import { seedEmptySite } from '#lib/sample/seed'
-import type { SiteAccess } from '#lib/site/view'
 import { sendEveryMail } from '#tests/integration/support/send-every-mail'
 
 /** Gives the site a logo, and puts an uploaded picture wherever an email could show one. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { reserveSendSlot } from '#domains/mail/store'
 import { db, transaction } from '#lib/db/client'
-import { reserveSendSlot } from '#lib/mail/store'
 
 it('gives each email a turn of its own, however many processes ask at once', async () => {
   await db().rateLimit.deleteMany()

@@ -1,9 +1,9 @@
 import { globSync, readFileSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
+import { seedEmptySite } from '#domains/sample/seed'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { log } from '#lib/log'
-import { seedEmptySite } from '#lib/sample/seed'
 import { sendEveryMail } from '#tests/integration/support/send-every-mail'
 import { allowLog } from '#tests/support/runner/strict-log'
 

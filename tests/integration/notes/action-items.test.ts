@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { getActionsForBoard, getOpenActions, setActionDone } from '#domains/notes/action-items/action-items'
+import { publishNotes, saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getActionsForBoard, getOpenActions, setActionDone } from '#lib/notes/action-items/action-items'
-import { publishNotes, saveNotes, startNotes } from '#lib/notes/editing/commands'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 async function notesOf(daysAgo: number, markdown: string, write = publishNotes) {

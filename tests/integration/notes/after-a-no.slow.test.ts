@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
+import { checkIn } from '#domains/events/check-in/commands'
+import { getEvent } from '#domains/events/pages/queries'
+import { getThankYouRecipientCount } from '#domains/events/reminders/queries'
+import { rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
+import { getMyUndoCancelPreview } from '#domains/events/rsvp/queries-undo-cancellation'
+import { confirmNotesRequest, requestNotesByEmail } from '#domains/notes/emails/email-requests'
+import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { checkIn } from '#lib/events/check-in/commands'
-import { getEvent } from '#lib/events/pages/queries'
-import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
-import { rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
-import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
-import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import {
   announce,
   decline,

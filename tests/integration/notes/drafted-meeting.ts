@@ -1,6 +1,6 @@
+import { saveNotesDraft } from '#domains/notes/editing/commands'
+import { getNotesForEditor } from '#domains/notes/queries'
 import { db } from '#lib/db/client'
-import { saveNotesDraft } from '#lib/notes/editing/commands'
-import { getNotesForEditor } from '#lib/notes/queries'
 import { accepted, aMember, aTopic, joins, run } from '#tests/integration/support/board'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 import { runDueJobs } from '#tests/support/community/due-jobs'

@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { db, type Tx, transaction } from '#lib/db/client'
-import { countUnthankedGuests } from '#lib/events/feedback/store'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { newId } from '#lib/ids'
-import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { emailNotesToGuests } from '#lib/notes/emails/commands'
+import { countUnthankedGuests } from '#domains/events/feedback/store'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import {
   confirmNotesRequest,
   getNextEventSlugAndTime,
   getNotesRequestPageData,
   requestNotesAsMember,
   requestNotesByEmail,
-} from '#lib/notes/emails/email-requests'
-import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
-import { deleteOwnAccount } from '#lib/privacy/commands'
-import { getOwnData } from '#lib/privacy/queries'
+} from '#domains/notes/emails/email-requests'
+import { findActiveSubscriptionId, optOutOfEmails } from '#domains/people/subscriptions/store'
+import { deleteOwnAccount } from '#domains/privacy/commands'
+import { getOwnData } from '#domains/privacy/queries'
+import { visitor } from '#lib/auth/actor'
+import { db, type Tx, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { deliver, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
 import { waitingForLocks } from '#tests/integration/support/statements'

@@ -1,17 +1,22 @@
 import { expect, it } from 'vitest'
+import { guestSetCookieHeaderOf } from '#domains/board/context/guest-cookie'
+import { getThankYouRecipientCount } from '#domains/events/reminders/queries'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { acceptInvitation } from '#domains/events/rsvp/invitation'
+import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { emailNotesToGuests } from '#domains/notes/emails/commands'
+import {
+  getEventRatings,
+  getFeedbackComments,
+  getFeedbackPageData,
+  submitFeedback,
+} from '#domains/notes/feedback/feedback'
+import { optOutOfEmails } from '#domains/people/subscriptions/store'
 import { visitor } from '#lib/auth/actor'
-import { guestSetCookieHeaderOf } from '#lib/board/context/guest-cookie'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { acceptInvitation } from '#lib/events/rsvp/invitation'
-import { createBoardIfMissing } from '#lib/events/store-create-board'
 import { newId } from '#lib/ids'
-import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { emailNotesToGuests } from '#lib/notes/emails/commands'
-import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedback } from '#lib/notes/feedback/feedback'
-import { optOutOfEmails } from '#lib/people/subscriptions/store'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'

@@ -1,11 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type Actor, visitor } from '#lib/auth/actor'
-import { db, transaction } from '#lib/db/client'
-import { newId } from '#lib/ids'
-import { renderArticleOrThrow } from '#lib/markdown/article'
-import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { setActionDone } from '#lib/notes/action-items/action-items'
+import { setActionDone } from '#domains/notes/action-items/action-items'
 import {
   autosaveText,
   clearAutosaves,
@@ -14,14 +9,19 @@ import {
   mergeTypedWithSavedText,
   previewText,
   restoreVersion,
-} from '#lib/notes/editing/autosave-and-history'
-import { publishNotes, saveNotes, saveNotesDraft, startNotes } from '#lib/notes/editing/commands'
-import { draftNotesFromBoard } from '#lib/notes/editing/commands-draft-from-board'
-import { upsertManyNotes } from '#lib/notes/editing/commands-with-history'
-import type { TextRef } from '#lib/notes/editing/rules'
-import { textRefOfLibraryPage } from '#lib/notes/editing/view-library-page-ref'
-import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { createEntry, saveEntry, upsertEntry } from '#lib/resources/library/commands-library-pages'
+} from '#domains/notes/editing/autosave-and-history'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes } from '#domains/notes/editing/commands'
+import { draftNotesFromBoard } from '#domains/notes/editing/commands-draft-from-board'
+import { upsertManyNotes } from '#domains/notes/editing/commands-with-history'
+import type { TextRef } from '#domains/notes/editing/rules'
+import { textRefOfLibraryPage } from '#domains/notes/editing/view-library-page-ref'
+import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
+import { createEntry, saveEntry, upsertEntry } from '#domains/resources/library/commands-library-pages'
+import { type Actor, visitor } from '#lib/auth/actor'
+import { db, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { renderArticleOrThrow } from '#lib/markdown/article'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { aClosedMeeting, aMeeting } from '#tests/integration/support/closed-meeting'
 import { anEntry } from '#tests/integration/support/organize-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'

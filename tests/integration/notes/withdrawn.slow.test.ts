@@ -1,13 +1,13 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { db } from '#lib/db/client'
-import { newId } from '#lib/ids'
 import {
   autosaveText,
   getTextHistory,
   getTextVersion,
   mergeTypedWithSavedText,
-} from '#lib/notes/editing/autosave-and-history'
+} from '#domains/notes/editing/autosave-and-history'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
 import { accepted } from '#tests/integration/support/board'
 

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
-import { workers } from '#domains/wire'
-import { visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import { newId } from '#lib/ids'
 import {
   countReportReaders,
   getReports,
   saveReportNoteAndStatus,
   submitConductReport,
-} from '#lib/people/conduct-reports'
-import { reportAnswer, reportBody } from '#lib/people/schema-conduct-reports'
+} from '#domains/people/conduct-reports'
+import { reportAnswer, reportBody } from '#domains/people/schema-conduct-reports'
+import { workers } from '#domains/wire'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 

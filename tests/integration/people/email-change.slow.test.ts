@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import {
+  cancelAddressChange,
+  confirmOrRefuseEmailChange,
+  requestAddressChange,
+} from '#domains/people/account/email-change'
+import { getAddressChangePageData, getPendingAddressChange } from '#domains/people/account/queries'
+import { createSession } from '#domains/people/person/store'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { cancelAddressChange, confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
-import { getAddressChangePageData, getPendingAddressChange } from '#lib/people/account/queries'
-import { createSession } from '#lib/people/person/store'
 import { deliver, mailbox, outbox, queued, tokenIn, wordsOf } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import {

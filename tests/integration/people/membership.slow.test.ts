@@ -1,32 +1,32 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { addWalkIn } from '#domains/events/check-in/commands'
+import { invitationTokenScopeOf } from '#domains/events/invitations/mail'
+import { blockAddress, blockPerson } from '#domains/events/organize/commands-block-person'
+import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { assignModerator, withdrawModeratorInvitation } from '#domains/events/roles/moderators'
+import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { getInvitation } from '#domains/events/rsvp/invitation'
+import { getUndoSeriesPageData, undoSeriesToken } from '#domains/events/rsvp/undo-series-booking'
+import { writePeopleBatch } from '#domains/import/people/commands'
+import { addPerson } from '#domains/import/people/commands-add-person'
+import { enqueueMail } from '#domains/mail/outbox'
+import { confirmNotesRequest, requestNotesByEmail } from '#domains/notes/emails/email-requests'
+import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#domains/people/commands'
+import { checkFormAddress, countMembers, mayJoin } from '#domains/people/person/membership'
+import { getPeoplePage, getSignInRequest } from '#domains/people/queries'
+import {
+  applySubscriptionLinkAction,
+  requestSubscription,
+  withdrawSubscriptionRequest,
+} from '#domains/people/subscriptions/commands'
+import { deleteOwnAccount } from '#domains/privacy/commands'
 import { visitor } from '#lib/auth/actor'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { addWalkIn } from '#lib/events/check-in/commands'
-import { invitationTokenScopeOf } from '#lib/events/invitations/mail'
-import { blockAddress, blockPerson } from '#lib/events/organize/commands-block-person'
-import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { assignModerator, withdrawModeratorInvitation } from '#lib/events/roles/moderators'
-import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { getInvitation } from '#lib/events/rsvp/invitation'
-import { getUndoSeriesPageData, undoSeriesToken } from '#lib/events/rsvp/undo-series-booking'
 import { newId } from '#lib/ids'
-import { writePeopleBatch } from '#lib/import/people/commands'
-import { addPerson } from '#lib/import/people/commands-add-person'
-import { enqueueMail } from '#lib/mail/outbox'
-import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/emails/email-requests'
-import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#lib/people/commands'
-import { checkFormAddress, countMembers, mayJoin } from '#lib/people/person/membership'
-import { getPeoplePage, getSignInRequest } from '#lib/people/queries'
-import {
-  applySubscriptionLinkAction,
-  requestSubscription,
-  withdrawSubscriptionRequest,
-} from '#lib/people/subscriptions/commands'
-import { deleteOwnAccount } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
@@ -307,27 +307,29 @@ it('takes only a member’s own address in a form, and refuses a member’s like
 it('asks who may join in every file that adds an address, unless only organizers reach it', () => {
   const adds =
     /\b(?:lockOrCreatePe(?:rson|ople)ByEmail|subscribeConfirmedEmail|upsertSubscription)\(|\.(?:person|subscription)\.(?:create|upsert)|INSERT INTO "(?:Person|Subscription)"/
-  const unchecked = globSync('lib/**/*.ts', { exclude: ['lib/db/generated/**', 'lib/sample/**'] }).filter((file) => {
-    const source = readFileSync(file, 'utf8')
-    return adds.test(source) && !/await (?:mayJoin|checkMayJoin)\(/.test(source)
-  })
+  const unchecked = globSync('lib/**/*.ts', { exclude: ['lib/db/generated/**', 'lib/domains/sample/**'] }).filter(
+    (file) => {
+      const source = readFileSync(file, 'utf8')
+      return adds.test(source) && !/await (?:mayJoin|checkMayJoin)\(/.test(source)
+    },
+  )
 
   expect(unchecked.sort()).toEqual(
     [
       // The SQL itself.
-      'lib/people/person/store.ts',
-      'lib/people/subscriptions/store.ts',
+      'lib/domains/people/person/store.ts',
+      'lib/domains/people/subscriptions/store.ts',
       // Organizers, and the operator.
-      'lib/events/guests/commands.ts',
-      'lib/events/organize/commands-block-person.ts',
-      'lib/events/roles/commands-with.ts',
-      'lib/events/roles/volunteer-offers.ts',
-      'lib/import/people/store.ts',
-      'lib/people/manage/commands-make-organizer.ts',
+      'lib/domains/events/guests/commands.ts',
+      'lib/domains/events/organize/commands-block-person.ts',
+      'lib/domains/events/roles/commands-with.ts',
+      'lib/domains/events/roles/volunteer-offers.ts',
+      'lib/domains/import/people/store.ts',
+      'lib/domains/people/manage/commands-make-organizer.ts',
       // Behind `resolveRsvpLink`, which asks.
-      'lib/events/rsvp/commands-confirm.ts',
+      'lib/domains/events/rsvp/commands-confirm.ts',
       // For someone who has an account and isn't blocked.
-      'lib/events/regulars/future-events.ts',
+      'lib/domains/events/regulars/future-events.ts',
     ].sort(),
   )
 })

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { getPeople } from '#domains/events/organize/queries-people'
+import { addOrganizer, setRole, signInByProvider } from '#domains/people/commands'
+import { makeOrganizer } from '#domains/people/manage/commands-make-organizer'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getPeople } from '#lib/events/organize/queries-people'
 import { newId } from '#lib/ids'
-import { addOrganizer, setRole, signInByProvider } from '#lib/people/commands'
-import { makeOrganizer } from '#lib/people/manage/commands-make-organizer'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { anEvent, aRequest, valued } from '#tests/support/community/factories'
 

@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest'
+import { submitOffer } from '#domains/people/offers/commands'
+import { getOffer, getOffers } from '#domains/people/offers/queries'
+import { offerBody, offerListQuery } from '#domains/people/offers/schema'
+import { labeledAnswersOf } from '#domains/people/offers/view-forms'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { submitOffer } from '#lib/people/offers/commands'
-import { getOffer, getOffers } from '#lib/people/offers/queries'
-import { offerBody, offerListQuery } from '#lib/people/offers/schema'
-import { labeledAnswersOf } from '#lib/people/offers/view-forms'
 import { aMember, valued } from '#tests/support/community/factories'
 
 let olga: Member

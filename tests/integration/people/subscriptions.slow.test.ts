@@ -1,32 +1,32 @@
 import { expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { makeToken } from '#lib/auth/token'
-import { db } from '#lib/db/client'
-import { blockPerson } from '#lib/events/organize/commands-block-person'
-import { getRsvpLinkPageData } from '#lib/events/pages/queries'
-import { requestRsvp } from '#lib/events/rsvp/commands'
-import { rsvpBody } from '#lib/events/schema'
-import { getSubscribersCsv } from '#lib/export/queries'
-import { newId } from '#lib/ids'
-import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
+import { blockPerson } from '#domains/events/organize/commands-block-person'
+import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { requestRsvp } from '#domains/events/rsvp/commands'
+import { rsvpBody } from '#domains/events/schema'
+import { getSubscribersCsv } from '#domains/export/queries'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#domains/people/account/email-change'
 import {
   applySubscriptionLinkAction,
   removeSubscriber,
   requestSubscription,
   setOwnSubscription,
   unsubscribe,
-} from '#lib/people/subscriptions/commands'
+} from '#domains/people/subscriptions/commands'
 import {
   getIsSubscribed,
   getSubscribePageData,
   getSubscribers,
   getUnsubscribePageData,
-} from '#lib/people/subscriptions/queries'
-import { subscribeRequestTokenScope, undoDays } from '#lib/people/subscriptions/rules'
-import { subscribersQuery } from '#lib/people/subscriptions/schema'
-import { deleteOwnAccount } from '#lib/privacy/commands'
-import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { getOwnData } from '#lib/privacy/queries'
+} from '#domains/people/subscriptions/queries'
+import { subscribeRequestTokenScope, undoDays } from '#domains/people/subscriptions/rules'
+import { subscribersQuery } from '#domains/people/subscriptions/schema'
+import { deleteOwnAccount } from '#domains/privacy/commands'
+import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
+import { getOwnData } from '#domains/privacy/queries'
+import { visitor } from '#lib/auth/actor'
+import { makeToken } from '#lib/auth/token'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/community/factories'

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { getPeople } from '#domains/events/organize/queries-people'
+import { setPersonTags } from '#domains/people/manage/commands-person-tags'
+import { peopleQuery, tagsBody } from '#domains/people/manage/schema'
+import { getPersonDetails } from '#domains/people/queries'
+import { getOwnData } from '#domains/privacy/queries'
 import { visitor } from '#lib/auth/actor'
-import { getPeople } from '#lib/events/organize/queries-people'
-import { setPersonTags } from '#lib/people/manage/commands-person-tags'
-import { peopleQuery, tagsBody } from '#lib/people/manage/schema'
-import { getPersonDetails } from '#lib/people/queries'
-import { getOwnData } from '#lib/privacy/queries'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const typed = (personId: string, tags: string) => tagsBody.parse({ personId, tags })

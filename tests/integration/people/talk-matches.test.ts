@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest'
+import { setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { emailTalkMatchToBothSides } from '#domains/people/offers/commands-manage-offers'
+import { getOffer, getTalkMatches } from '#domains/people/offers/queries'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
-import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-manage-offers'
-import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { deliver, mailbox, wordsOf } from '#tests/integration/support/mails'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { publishTalkTopic } from '#domains/people/offers/commands-manage-offers'
+import { getRequestedTalkTopics } from '#domains/people/offers/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
-import { publishTalkTopic } from '#lib/people/offers/commands-manage-offers'
-import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { aMember, codeOf, fromNow, valued } from '#tests/support/community/factories'
 
 async function aWish(topic: string, age = 0, side = 'learn'): Promise<string> {

@@ -1,4 +1,9 @@
 import { afterAll, describe, expect, it } from 'vitest'
+import { objectionMs } from '#domains/people/account/rules-email-change'
+import { requestSignIn } from '#domains/people/commands'
+import { createSession } from '#domains/people/person/store'
+import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
+import { formatRetention, keptBackups, retentionRules } from '#domains/privacy/rules-retention'
 import * as saved from '#lib/db/backup/save-and-rotate'
 import { db, transaction } from '#lib/db/client'
 import { saveFormDraft } from '#lib/http/form-drafts'
@@ -10,11 +15,6 @@ import {
   limitRejectedFormSaves,
 } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
-import { objectionMs } from '#lib/people/account/rules-email-change'
-import { requestSignIn } from '#lib/people/commands'
-import { createSession } from '#lib/people/person/store'
-import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/community/factories'
 
 afterAll(closeRateLimiters)

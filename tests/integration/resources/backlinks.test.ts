@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import { asPrismaJson } from '#lib/db/json'
-import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { linksIn } from '#lib/markdown/wiki'
 import {
   getBacklinks,
   getBrokenLinks,
   getNextEventAcceptingTopics,
   getResourcePage,
   getSiteTextsWithResolvedLinks,
-} from '#lib/resources/mentions/queries'
+} from '#domains/resources/mentions/queries'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { asPrismaJson } from '#lib/db/json'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { linksIn } from '#lib/markdown/wiki'
 import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 

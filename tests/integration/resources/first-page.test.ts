@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { getLibraryFirstPage } from '#domains/resources/first-page'
+import { getLibraryItemIdByUrl } from '#domains/resources/queries-library'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
-import { getLibraryFirstPage } from '#lib/resources/first-page'
-import { getLibraryItemIdByUrl } from '#lib/resources/queries-library'
 import { aPage, aPaper, hideOnBoard, notesOn } from '#tests/integration/support/mentions'
 
 const urlOf = (name: string) => `https://example.org/${name}`

@@ -1,13 +1,18 @@
 import { beforeEach, describe, expect, it } from 'vitest'
+import { addResource, editResource, mergeResource, removeResource } from '#domains/resources/commands-resources'
+import { resourceBody } from '#domains/resources/library/schema'
+import type { LibraryFilters } from '#domains/resources/library/view-library'
+import { findLinkTargets } from '#domains/resources/mentions/store'
+import {
+  getLibrary,
+  getMostUsedTags,
+  getPossibleDuplicates,
+  getResourceByUrl,
+} from '#domains/resources/queries-library'
+import { addManyResources, findExistingResources, type NewResource } from '#domains/resources/store-bulk-add'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
-import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
-import { resourceBody } from '#lib/resources/library/schema'
-import type { LibraryFilters } from '#lib/resources/library/view-library'
-import { findLinkTargets } from '#lib/resources/mentions/store'
-import { getLibrary, getMostUsedTags, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
-import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-bulk-add'
 import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 

@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { visitor } from '#lib/auth/actor'
-import { restoreBackup } from '#lib/db/backup/restore'
-import { db, transaction } from '#lib/db/client'
-import { toPlainText } from '#lib/markdown/plain-text'
-import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { getWikiLinkPath, resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/queries'
+import { getWikiLinkPath, resolveLinks, suggestLinkTargets } from '#domains/resources/mentions/queries'
 import {
   findResourceByUrl,
   listLinksNotInLibrary,
   mergeMentions,
   readNormalizedUrlKeys,
-} from '#lib/resources/mentions/store'
+} from '#domains/resources/mentions/store'
+import { visitor } from '#lib/auth/actor'
+import { restoreBackup } from '#lib/db/backup/restore'
+import { db, transaction } from '#lib/db/client'
+import { toPlainText } from '#lib/markdown/plain-text'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
 import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'

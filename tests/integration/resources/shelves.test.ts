@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { loadLibraryPage } from '#app/(site)/resources/load-library-page'
+import type { ResourceKind } from '#domains/resources/library/view'
+import type { LibraryFilters } from '#domains/resources/library/view-library'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import type { ResourceKind } from '#lib/resources/library/view'
-import type { LibraryFilters } from '#lib/resources/library/view-library'
 import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember } from '#tests/support/community/factories'
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { loadLibraryPage } from '#app/(site)/resources/load-library-page'
+import type { ResourceFields } from '#domains/resources/library/rules-fields'
+import { getLibrary, getRecommendedBooks, getResources } from '#domains/resources/queries-library'
+import { getTag, getTagPage } from '#domains/resources/tags/tags'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import type { ResourceFields } from '#lib/resources/library/rules-fields'
-import { getLibrary, getRecommendedBooks, getResources } from '#lib/resources/queries-library'
-import { getTag, getTagPage } from '#lib/resources/tags/tags'
 import { aPaper, notesOn } from '#tests/integration/support/mentions'
 
 const urlOf = (title: string) => `https://example.org/${title}`

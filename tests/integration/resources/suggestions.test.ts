@@ -1,14 +1,9 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
-import { type Member, visitor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import { env } from '#lib/env'
-import { closeRateLimiters, limitExternalFetches } from '#lib/http/rate-limits'
-import { newId } from '#lib/ids'
-import { deleteOwnAccount } from '#lib/privacy/commands'
-import { getOwnData } from '#lib/privacy/queries'
-import { addResource, dismissSuggestedUrl } from '#lib/resources/commands-resources'
-import { suggestionBody } from '#lib/resources/library/schema'
-import { getLibrary, getUrlsUnknownToLibrary } from '#lib/resources/queries-library'
+import { deleteOwnAccount } from '#domains/privacy/commands'
+import { getOwnData } from '#domains/privacy/queries'
+import { addResource, dismissSuggestedUrl } from '#domains/resources/commands-resources'
+import { suggestionBody } from '#domains/resources/library/schema'
+import { getLibrary, getUrlsUnknownToLibrary } from '#domains/resources/queries-library'
 import {
   approveSuggestion,
   getOwnSuggestions,
@@ -17,8 +12,13 @@ import {
   lookUpUrlForSuggestionForm,
   maxPendingSuggestions,
   suggestResource,
-} from '#lib/resources/suggestions/suggestions'
-import { searchSite } from '#lib/search/queries'
+} from '#domains/resources/suggestions/suggestions'
+import { searchSite } from '#domains/search/queries'
+import { type Member, visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { env } from '#lib/env'
+import { closeRateLimiters, limitExternalFetches } from '#lib/http/rate-limits'
+import { newId } from '#lib/ids'
 import { aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 import { aWebServer, onlyLoopback } from '#tests/support/network/web-pages'

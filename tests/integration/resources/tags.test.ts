@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { saveTag } from '#domains/resources/tags/commands'
+import { fillInTagDefinitions, getTag, getTagPage, getTags } from '#domains/resources/tags/tags'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { decodePathParam, paths } from '#lib/paths'
-import { saveTag } from '#lib/resources/tags/commands'
-import { fillInTagDefinitions, getTag, getTagPage, getTags } from '#lib/resources/tags/tags'
 import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { getEventsPage } from '#domains/events/lists/queries'
+import { getLibrary } from '#domains/resources/queries-library'
+import { filterListBySearch } from '#domains/search/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getEventsPage } from '#lib/events/lists/queries'
 import { newId } from '#lib/ids'
-import { getLibrary } from '#lib/resources/queries-library'
-import { filterListBySearch } from '#lib/search/queries'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 
 async function addLibrary(): Promise<void> {

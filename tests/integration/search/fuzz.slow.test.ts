@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { searchSite } from '#domains/search/queries'
+import { similarityKeywordsOf } from '#domains/search/rules-title-similarity'
+import { createHighlightMatcher, markMatches } from '#domains/search/view'
 import { visitor } from '#lib/auth/actor'
-import { searchSite } from '#lib/search/queries'
-import { similarityKeywordsOf } from '#lib/search/rules-title-similarity'
-import { createHighlightMatcher, markMatches } from '#lib/search/view'
 import { anEvent, codeOf } from '#tests/support/community/factories'
 import { damaged, fuzz } from '#tests/support/text/fuzz'
 

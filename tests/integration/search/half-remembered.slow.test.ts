@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { scheduleUpcomingSampleEvents } from '#domains/sample/schedule-upcoming-events'
+import { seedSample } from '#domains/sample/seed'
+import { searchSite } from '#domains/search/queries'
 import { visitor } from '#lib/auth/actor'
-import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
-import { seedSample } from '#lib/sample/seed'
-import { searchSite } from '#lib/search/queries'
 import { accepted } from '#tests/integration/support/board'
 import { askedAt, halfRemembered } from './half-remembered.ts'
 

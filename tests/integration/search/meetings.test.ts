@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { searchSite } from '#domains/search/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { searchSite } from '#lib/search/queries'
 import { accepted, aTopic } from '#tests/integration/support/board'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 import { aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'

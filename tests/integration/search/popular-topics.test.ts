@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { searchSite } from '#domains/search/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { searchSite } from '#lib/search/queries'
 import { valued } from '#tests/support/community/factories'
 
 const pathsFor = async (text: string) => valued(await searchSite(visitor, text)).results.map(({ href }) => href)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { searchSite } from '#domains/search/queries'
+import { normalizeSearchText } from '#domains/search/rules-words'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { searchSite } from '#lib/search/queries'
-import { normalizeSearchText } from '#lib/search/rules-words'
 import { aPaper } from '#tests/integration/support/mentions'
 import { valued } from '#tests/support/community/factories'
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
+import { setUpCommunity } from '#domains/sample/community-setup'
+import { newCommunity } from '#domains/sample/schema'
+import { saveSiteSettings } from '#domains/site/commands'
+import { getMemberDomains, getSite } from '#domains/site/queries'
+import { siteSettings } from '#domains/site/schema'
 import { visitor } from '#lib/auth/actor'
 import { leaseMs } from '#lib/auth/site-access'
-import { setUpCommunity } from '#lib/sample/community-setup'
-import { newCommunity } from '#lib/sample/schema'
-import { saveSiteSettings } from '#lib/site/commands'
-import { getMemberDomains, getSite } from '#lib/site/queries'
-import { siteSettings } from '#lib/site/schema'
 import { aMember, valued } from '#tests/support/community/factories'
 
 const form = { revision: 0, name: 'Tea Chat', timeZone: 'Europe/Berlin' }

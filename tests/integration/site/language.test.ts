@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { siteRecord } from '#domains/export/community/schema'
+import { saveSiteSettings } from '#domains/site/commands'
+import { siteSettings } from '#domains/site/schema'
 import { db } from '#lib/db/client'
 import { alphabeticalSql } from '#lib/db/site-language'
-import { siteRecord } from '#lib/export/community/schema'
 import { siteLanguage } from '#lib/language'
-import { saveSiteSettings } from '#lib/site/commands'
-import { siteSettings } from '#lib/site/schema'
 import { compareText } from '#lib/unicode'
 import { aMember, valued } from '#tests/support/community/factories'
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { eventLinkPreviewOf, nextEventLinkPreviewOf, siteLinkPreviewOf } from '#app/link-preview-metadata'
+import { getEvent } from '#domains/events/pages/queries'
+import type { EventPageView } from '#domains/events/view'
+import { defaultSite } from '#domains/site/view-default-site'
 import { visitor } from '#lib/auth/actor'
-import { getEvent } from '#lib/events/pages/queries'
-import type { EventPageView } from '#lib/events/view'
-import { defaultSite } from '#lib/site/view-default-site'
 import { anEvent } from '#tests/support/community/factories'
 
 const site = { ...defaultSite, tagline: 'We talk.' }

@@ -1,8 +1,8 @@
 import sharp from 'sharp'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { prepareLogo } from '#domains/site/queries-logo'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { newId } from '#lib/ids'
-import { prepareLogo } from '#lib/site/queries-logo'
 import { valued } from '#tests/support/community/factories'
 
 const organizer: Actor = {

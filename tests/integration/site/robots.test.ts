@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { GET } from '#app/robots.txt/route'
+import { seedEmptySite } from '#domains/sample/seed'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { seedEmptySite } from '#lib/sample/seed'
 
 const readRobots = async () => (await GET(new Request(`${env().siteUrl}/robots.txt`))).text()
 

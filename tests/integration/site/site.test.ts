@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
+import { getLogo, getSite, getSiteTexts } from '#domains/site/queries'
+import { siteSettings } from '#domains/site/schema'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
-import { getLogo, getSite, getSiteTexts } from '#lib/site/queries'
-import { siteSettings } from '#lib/site/schema'
 
 const actor = (role: 'member' | 'organizer'): Actor => ({
   kind: 'member',

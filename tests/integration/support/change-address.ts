@@ -1,8 +1,8 @@
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#domains/people/account/email-change'
+import { emailChangeTokenScope } from '#domains/people/account/rules-email-change'
 import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/account/email-change'
-import { emailChangeTokenScope } from '#lib/people/account/rules-email-change'
 import { valued } from '#tests/support/community/factories'
 
 /** Changes a member's email address, confirmed from both sides. Sends no email and runs no job. */

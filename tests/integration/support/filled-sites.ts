@@ -1,4 +1,4 @@
-import { seedSample } from '#lib/sample/seed'
+import { seedSample } from '#domains/sample/seed'
 import { aCommunity } from '#tests/integration/support/community'
 import { switchToCopyOf } from '#tests/integration/support/database-template'
 

@@ -1,8 +1,8 @@
+import type { MailKind } from '#domains/mail/payload-and-template-types'
+import { getLocalMail } from '#domains/mail/queries'
 import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import type { OutgoingMail } from '#lib/db/generated/client'
-import type { MailKind } from '#lib/mail/payload-and-template-types'
-import { getLocalMail } from '#lib/mail/queries'
 
 /** The outbox, oldest first, optionally of one kind. Ids are random, so the jobs order mails of the same millisecond. */
 export async function outbox(kind?: MailKind): Promise<OutgoingMail[]> {

@@ -1,9 +1,9 @@
+import { createNotes, updateNotes } from '#domains/notes/store'
+import { createEntry } from '#domains/resources/library/store-library-pages'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { createNotes, updateNotes } from '#lib/notes/store'
-import { createEntry } from '#lib/resources/library/store-library-pages'
 import { slugFrom } from '#lib/slugs'
 import { anEvent } from '#tests/support/community/factories'
 

@@ -1,6 +1,4 @@
-import type { Actor } from '#lib/auth/actor'
-import { db } from '#lib/db/client'
-import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
+import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import {
   addGuest,
   approveGuest,
@@ -8,9 +6,11 @@ import {
   declineGuest,
   removeGuest,
   seatGuest,
-} from '#lib/events/guests/commands'
-import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { saveVenue } from '#lib/events/venue/venue'
+} from '#domains/events/guests/commands'
+import { assignRole, removeRole } from '#domains/events/roles/commands-assign'
+import { saveVenue } from '#domains/events/venue/venue'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { anEvent, aPerson, fromNow, hour } from '#tests/support/community/factories'
 import type { Case } from './organize-commands.ts'

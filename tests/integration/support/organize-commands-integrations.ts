@@ -1,8 +1,8 @@
+import { makeAccessToken, revokeAccessToken } from '#domains/people/account/access-tokens'
+import { addWebhook, removeWebhook, resendWebhookMessage, testWebhook } from '#domains/site/webhooks/commands'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { makeAccessToken, revokeAccessToken } from '#lib/people/account/access-tokens'
-import { addWebhook, removeWebhook, resendWebhookMessage, testWebhook } from '#lib/site/webhooks/commands'
 import { aPerson } from '#tests/support/community/factories'
 import type { Case } from './organize-commands.ts'
 

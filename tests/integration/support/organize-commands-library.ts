@@ -1,25 +1,25 @@
-import type { Actor } from '#lib/auth/actor'
-import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
-import { db } from '#lib/db/client'
-import { newId } from '#lib/ids'
-import { addLinkOfNotes } from '#lib/notes/links-for-library'
+import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
+import { addLinkOfNotes } from '#domains/notes/links-for-library'
 import {
   addResource,
   dismissSuggestedUrl,
   editResource,
   mergeResource,
   removeResource,
-} from '#lib/resources/commands-resources'
-import { createEntry, saveEntry } from '#lib/resources/library/commands-library-pages'
-import { entryBody, resourceBody } from '#lib/resources/library/schema'
-import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/link-check'
+} from '#domains/resources/commands-resources'
+import { createEntry, saveEntry } from '#domains/resources/library/commands-library-pages'
+import { entryBody, resourceBody } from '#domains/resources/library/schema'
+import { startLinkCheck, stopLinkCheck } from '#domains/resources/link-check/link-check'
 import {
   addManySuggestions,
   approveSuggestion,
   decideSuggestionFolder,
   suggestResource,
-} from '#lib/resources/suggestions/suggestions'
-import { deleteTag, saveTag } from '#lib/resources/tags/commands'
+} from '#domains/resources/suggestions/suggestions'
+import { deleteTag, saveTag } from '#domains/resources/tags/commands'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { aMember, aPerson, valued } from '#tests/support/community/factories'
 import { notesOn } from './mentions.ts'
 import type { Case } from './organize-commands.ts'

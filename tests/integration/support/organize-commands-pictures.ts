@@ -1,5 +1,5 @@
+import { removeCover, saveCover } from '#domains/events/pictures/commands'
 import type { Actor } from '#lib/auth/actor'
-import { removeCover, saveCover } from '#lib/events/pictures/commands'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
 import type { Case } from './organize-commands.ts'
 

@@ -1,8 +1,6 @@
-import type { Actor } from '#lib/auth/actor'
-import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
-import { db } from '#lib/db/client'
-import { resumeSeries, takeSeriesBreak } from '#lib/events/breaks/commands'
-import { answerStillMeeting } from '#lib/events/breaks/commands-quiet'
+import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
+import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
+import { answerStillMeeting } from '#domains/events/breaks/commands-quiet'
 import {
   cancelEvent,
   createEvent,
@@ -12,54 +10,60 @@ import {
   publishEvent,
   restoreEvent,
   unpublishEvent,
-} from '#lib/events/edit/commands'
-import { announceEvent } from '#lib/events/invitations/commands'
-import { cancelScheduledMessage, saveOrSendMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
-import { messageBody } from '#lib/events/messages/schema'
-import { blockAddress, blockPerson, unblockPerson } from '#lib/events/organize/commands-block-person'
-import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { addWithRowOfTalk } from '#lib/events/roles/commands-with'
-import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/roles/moderators'
-import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
-import { type EventInput, eventBody } from '#lib/events/schema'
+} from '#domains/events/edit/commands'
+import { announceEvent } from '#domains/events/invitations/commands'
+import {
+  cancelScheduledMessage,
+  saveOrSendMessage,
+  saveOrSendPreviewedMessage,
+} from '#domains/events/messages/commands'
+import { messageBody } from '#domains/events/messages/schema'
+import { blockAddress, blockPerson, unblockPerson } from '#domains/events/organize/commands-block-person'
+import { setReminderEnabled } from '#domains/events/reminders/commands'
+import { addWithRowOfTalk } from '#domains/events/roles/commands-with'
+import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#domains/events/roles/moderators'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { type EventInput, eventBody } from '#domains/events/schema'
 import {
   createSeries,
   editSeries,
   publishSeriesDrafts,
   restoreSeriesDate,
   skipSeriesDate,
-} from '#lib/events/series/commands'
-import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { createBoardIfMissing } from '#lib/events/store-create-board'
-import { newId } from '#lib/ids'
-import { addPerson } from '#lib/import/people/commands-add-person'
+} from '#domains/events/series/commands'
+import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
+import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { addPerson } from '#domains/import/people/commands-add-person'
 import {
   resendFailedMails,
   resendMail,
   retryMailsAsOrganizer,
   sendTestMail,
   unblockEmailAddress,
-} from '#lib/mail/commands'
-import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
-import { addOrganizer, setRole } from '#lib/people/commands'
-import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
-import { setPersonTags } from '#lib/people/manage/commands-person-tags'
+} from '#domains/mail/commands'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
+import { addOrganizer, setRole } from '#domains/people/commands'
+import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
+import { setPersonTags } from '#domains/people/manage/commands-person-tags'
 import {
   addOfferNote,
   deleteOfferNote,
   emailTalkMatchToBothSides,
   publishTalkTopic,
   replyToOfferByEmail,
-} from '#lib/people/offers/commands-manage-offers'
-import { removeSubscriber, withdrawSubscriptionRequest } from '#lib/people/subscriptions/commands'
-import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
-import { createEntry, saveEntry } from '#lib/resources/library/commands-library-pages'
-import { entryBody, resourceBody } from '#lib/resources/library/schema'
+} from '#domains/people/offers/commands-manage-offers'
+import { removeSubscriber, withdrawSubscriptionRequest } from '#domains/people/subscriptions/commands'
+import { deletePersonAsOrganizer } from '#domains/privacy/commands'
+import { addResource, editResource, removeResource } from '#domains/resources/commands-resources'
+import { createEntry, saveEntry } from '#domains/resources/library/commands-library-pages'
+import { entryBody, resourceBody } from '#domains/resources/library/schema'
+import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
+import { siteSettings } from '#domains/site/schema'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
-import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
-import { siteSettings } from '#lib/site/schema'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 import { guestCommands } from './organize-commands-guests.ts'

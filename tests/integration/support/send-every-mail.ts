@@ -1,7 +1,7 @@
 import { Pool } from 'pg'
 import { onTestFinished, vi } from 'vitest'
+import { getLocalMail } from '#domains/mail/queries'
 import { env } from '#lib/env'
-import { getLocalMail } from '#lib/mail/queries'
 import { databaseUrl } from '#tests/support/database/database'
 import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { makeWorld } from '#tests/support/roles/world'

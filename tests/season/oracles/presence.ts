@@ -1,6 +1,6 @@
-import { readQuorumParticipants } from '#lib/board/store/read'
+import { readQuorumParticipants } from '#domains/board/store/read'
+import { countAttendanceSoFar } from '#domains/events/attendance/store'
 import { db } from '#lib/db/client'
-import { countAttendanceSoFar } from '#lib/events/attendance/store'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { isOn, meetingOf } from '#tests/season/meetings'

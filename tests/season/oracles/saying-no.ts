@@ -1,4 +1,4 @@
-import { getInvitees } from '#lib/events/invitations/queries'
+import { getInvitees } from '#domains/events/invitations/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import type { Mail } from '#tests/season/inbox'

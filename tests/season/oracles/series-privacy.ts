@@ -1,5 +1,5 @@
+import type { SeriesPrivacy } from '#domains/events/rules-inherited-privacy'
 import { db } from '#lib/db/client'
-import type { SeriesPrivacy } from '#lib/events/rules-inherited-privacy'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { hasStarted, meetingOf } from '#tests/season/meetings'

@@ -1,5 +1,5 @@
+import { getGuestNames } from '#domains/events/guests/queries'
 import { visitor } from '#lib/auth/actor'
-import { getGuestNames } from '#lib/events/guests/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { choseToBeNamed, meetingOf } from '#tests/season/meetings'

@@ -1,4 +1,4 @@
-import type { BoardEvent, LoggedEvent } from '#lib/board/model/board-events'
+import type { BoardEvent, LoggedEvent } from '#domains/board/model/board-events'
 
 const emptyTexts = { name: '', title: '', details: '', text: '' }
 

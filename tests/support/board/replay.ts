@@ -1,6 +1,6 @@
-import { applyEvents } from '#lib/board/decide/decide'
-import type { LoggedEvent } from '#lib/board/model/board-events'
-import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
+import { applyEvents } from '#domains/board/decide/decide'
+import type { LoggedEvent } from '#domains/board/model/board-events'
+import { type Board, type Instant, newBoard, type Settings } from '#domains/board/model/state'
 import { withEmptyTexts } from './logged-events.ts'
 
 /** An accepted command in the log. `at` is the board's `lastAt` after it. */

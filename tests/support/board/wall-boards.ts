@@ -1,5 +1,5 @@
-import type { Board, Settings, ThumbValue } from '#lib/board/model/state'
-import { tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import type { Board, Settings, ThumbValue } from '#domains/board/model/state'
+import { tableStateOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
 import { aBoard, act, by, type CommandDraft, minutes, noon, site } from '#tests/unit/board/boards'
 

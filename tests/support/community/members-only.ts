@@ -1,5 +1,5 @@
+import { createSite, saveAccessSettings } from '#domains/site/store'
 import { db } from '#lib/db/client'
-import { createSite, saveAccessSettings } from '#lib/site/store'
 
 /** Makes the site one for members only. Other servers, if there are any, are not waited for. */
 export async function closeSite(memberDomains: string[] = []): Promise<void> {

@@ -1,4 +1,4 @@
-import { type SeriesInput, seriesBody } from '#lib/events/series/schema'
+import { type SeriesInput, seriesBody } from '#domains/events/series/schema'
 
 const typed = {
   title: 'Coffee Chat #07',

@@ -1,6 +1,6 @@
 import { Client } from 'pg'
 import { afterAll, beforeEach, inject } from 'vitest'
-import type { Hub } from '#lib/board/live/hub'
+import type { Hub } from '#domains/board/live/hub'
 import { connectionPoolsByName } from '#lib/db/client'
 import { readEnv, setEnv } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'

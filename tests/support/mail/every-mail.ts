@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { MailKind, MailPayloads } from '#lib/mail/payload-and-template-types'
+import type { MailKind, MailPayloads } from '#domains/mail/payload-and-template-types'
 import { insert, meeting, type Site, type World } from '#tests/support/roles/world'
 
 /** An email to send: its recipient, and the data that its template needs. */

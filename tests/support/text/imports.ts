@@ -1,9 +1,9 @@
 import { strToU8, zipSync } from 'fflate'
-import { readFilesIntoPlan } from '#lib/import/content/read-files-into-plan'
-import { reportOf } from '#lib/import/content/report'
-import { openUpload } from '#lib/import/files/open-upload-or-path'
-import type { Item, ItemKind, Source } from '#lib/import/planned-item-types'
-import type { ImportOptions } from '#lib/import/schema'
+import { readFilesIntoPlan } from '#domains/import/content/read-files-into-plan'
+import { reportOf } from '#domains/import/content/report'
+import { openUpload } from '#domains/import/files/open-upload-or-path'
+import type { Item, ItemKind, Source } from '#domains/import/planned-item-types'
+import type { ImportOptions } from '#domains/import/schema'
 import type { Result } from '#lib/result'
 
 export type Files = Record<string, string | Uint8Array>

@@ -2,10 +2,10 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import { checkProviderProfile } from '#domains/people/rules-sign-in-providers'
 import { finishOAuth, readPendingSignIn, startOAuth } from '#lib/auth/oauth'
 import type { SignInProvider } from '#lib/env'
 import { log } from '#lib/log'
-import { checkProviderProfile } from '#lib/people/rules-sign-in-providers'
 import { useEnv } from '#tests/support/runner/env'
 
 // The answers are those of GitHub's documentation: "Authorizing OAuth apps", "Get the authenticated user", "List email

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { applyEvents, decide } from '#lib/board/decide/decide'
-import type { Board } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import { applyEvents, decide } from '#domains/board/decide/decide'
+import type { Board } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { withoutWords } from '#tests/support/board/replay'
 import {
   act,

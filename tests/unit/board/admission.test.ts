@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { admissionCode, isAdmissionCode } from '#lib/board/write/admission-code'
+import { admissionCode, isAdmissionCode } from '#domains/board/write/admission-code'
 import { newShortCode } from '#lib/ids'
 import { useEnv } from '#tests/support/runner/env'
 import { aBoard, act, answer, by, type CommandDraft, site } from '#tests/unit/board/boards'

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
-import { averageRatingOf } from '#lib/board/view/ratings'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { RATING_PERIOD_MS } from '#domains/board/rules/after-meeting'
+import { averageRatingOf } from '#domains/board/view/ratings'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
 import { aHistory, play } from './histories.ts'
 

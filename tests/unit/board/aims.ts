@@ -1,6 +1,6 @@
-import type { BoardCommand } from '#lib/board/model/schema'
-import type { Id } from '#lib/board/model/state'
-import type { TimeboxCommand } from '#lib/board/rules/timebox'
+import type { BoardCommand } from '#domains/board/model/schema'
+import type { Id } from '#domains/board/model/state'
+import type { TimeboxCommand } from '#domains/board/rules/timebox'
 
 /** The current topic, timebox and clock, as someone sees them. */
 export type OnNow = { current: { topicId: Id; timebox: { id: Id } } | null; clock: { id: Id } | null }

@@ -1,8 +1,8 @@
-import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import type { SystemCommand } from '#lib/board/decide/people'
-import type { BoardEvent } from '#lib/board/model/board-events'
-import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
+import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
+import type { SystemCommand } from '#domains/board/decide/people'
+import type { BoardEvent } from '#domains/board/model/board-events'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { type Board, type Instant, newBoard, type Settings } from '#domains/board/model/state'
 import { type Aimed, aimsOf } from '#tests/unit/board/aims'
 
 type WithoutId<C> = C extends unknown ? Omit<Aimed<C>, 'id'> & { id?: string } : never

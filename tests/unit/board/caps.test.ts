@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { BoardCommand } from '#lib/board/model/schema'
-import type { Board, Line, Participant, Topic } from '#lib/board/model/state'
-import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { BoardCommand } from '#domains/board/model/schema'
+import type { Board, Line, Participant, Topic } from '#domains/board/model/state'
+import { checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const propose = { type: 'propose', title: 'More', details: '' } as const

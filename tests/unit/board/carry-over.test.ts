@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { earlierTopicKey, type Source } from '#lib/board/rules/carry-over'
-import { topicOriginOf } from '#lib/board/view/topic-origin'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { earlierTopicKey, type Source } from '#domains/board/rules/carry-over'
+import { topicOriginOf } from '#domains/board/view/topic-origin'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
 
 const from = { boardId: 'may', topicId: 'tea' }

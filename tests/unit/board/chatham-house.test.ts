@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { withOwnAuthorship } from '#domains/board/view/chatham-house'
+import { checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const noted = act(withTopics(aBoard({ chathamHouse: true })), by('ana'), {

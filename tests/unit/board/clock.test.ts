@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Phase } from '#lib/board/model/state'
+import type { Phase } from '#domains/board/model/state'
 import { act, answer, by, discussingTea, minutes, noon, withTopics } from '#tests/unit/board/boards'
 
 const [ana, mo] = [by('ana'), by('mo')]

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { totalVotesCastBy } from '#lib/board/rules/votes'
+import type { Board } from '#domains/board/model/state'
+import { totalVotesCastBy } from '#domains/board/rules/votes'
 import { playOnce } from '#tests/unit/board/always'
 import { historyOf, type Step } from '#tests/unit/board/histories'
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { Channel } from '#lib/board/live/view-patch-channel'
-import { type Board, isHiddenUntilVoting, takenBackTitle } from '#lib/board/model/state'
-import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { Channel } from '#domains/board/live/view-patch-channel'
+import { type Board, isHiddenUntilVoting, takenBackTitle } from '#domains/board/model/state'
+import { checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 

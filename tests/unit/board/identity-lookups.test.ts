@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createSessionLookupBatcher } from '#lib/board/live/batched-session-lookups'
-import type { Id } from '#lib/board/model/state'
-import type { Identity } from '#lib/board/store/identities'
+import { createSessionLookupBatcher } from '#domains/board/live/batched-session-lookups'
+import type { Id } from '#domains/board/model/state'
+import type { Identity } from '#domains/board/store/identities'
 
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { inLanguage } from '#lib/translation/catalogs'
 import { act, by, type CommandDraft, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 

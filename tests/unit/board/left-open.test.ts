@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { undoableActionId } from '#lib/board/evolve/undo'
-import type { Board } from '#lib/board/model/state'
-import { isDueToAutoClose } from '#lib/board/rules/left-open'
-import { nextTimers } from '#lib/board/view/next-timer'
+import { undoableActionId } from '#domains/board/evolve/undo'
+import type { Board } from '#domains/board/model/state'
+import { isDueToAutoClose } from '#domains/board/rules/left-open'
+import { nextTimers } from '#domains/board/view/next-timer'
 import { act, answer, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const hours = (count: number) => minutes(count * 60)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { refusalMessages } from '#lib/board/model/refusals'
-import { participantLimitsOf } from '#lib/board/rules/limits'
+import { refusalMessages } from '#domains/board/model/refusals'
+import { participantLimitsOf } from '#domains/board/rules/limits'
 
 const guestMemberAndModerator = [
   { guest: true, moderator: false },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findParticipantByPersonId, votesSpent } from '#lib/board/model/state'
+import { findParticipantByPersonId, votesSpent } from '#domains/board/model/state'
 import {
   aBoard,
   act,

@@ -1,15 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decide } from '#lib/board/decide/decide'
-import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, findClosingTakeaway, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countVotes } from '#lib/board/model/topic-order'
-import { viewKind } from '#lib/board/rules/policy'
-import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
-import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { type BoardView, privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { decide } from '#domains/board/decide/decide'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { type Board, findClosingTakeaway, findTopic, type Settings, votesSpent } from '#domains/board/model/state'
+import {
+  runningTopicsOf,
+  tableNumberOf,
+  tableNumbers,
+  tableStateOf,
+  thumbVoteAtTable,
+} from '#domains/board/model/tables'
+import { countVotes } from '#domains/board/model/topic-order'
+import { viewKind } from '#domains/board/rules/policy'
+import { withOwnAuthorship } from '#domains/board/view/chatham-house'
+import { applyPendingCommands, checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
+import { applyPatch, diffViews } from '#domains/board/view/patch'
+import { type BoardView, privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { replay, withoutWords } from '#tests/support/board/replay'
 import { aimsOf } from '#tests/unit/board/aims'
 import { playOnce } from '#tests/unit/board/always'
@@ -164,7 +170,7 @@ describe('after any history', () => {
         for (const row of [...after.topics.values(), ...after.lines.values()])
           expect(
             Object.values(row),
-            'add the field to mergeGuestIntoMember in lib/board/evolve/evolve.ts',
+            'add the field to mergeGuestIntoMember in lib/domains/board/evolve/evolve.ts',
           ).not.toContain(event.guestId)
       }
     })

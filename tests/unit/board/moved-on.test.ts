@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { applyEvents, decide } from '#lib/board/decide/decide'
+import { applyEvents, decide } from '#domains/board/decide/decide'
 import {
   act,
   answer,

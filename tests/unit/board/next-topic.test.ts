@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { runningTopicsOf } from '#lib/board/model/tables'
+import type { Board } from '#domains/board/model/state'
+import { runningTopicsOf } from '#domains/board/model/tables'
 import {
   act,
   answer,

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { privateViewOfParticipant } from '#lib/board/view/view'
+import { privateViewOfParticipant } from '#domains/board/view/view'
 import { aBoard, act, by, discussingTea, withTopics } from './boards.ts'
 
 it('builds a private view without Map.groupBy, as a practice board must in Safari before 17.4', () => {

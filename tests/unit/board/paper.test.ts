@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Board, Settings } from '#lib/board/model/state'
-import { paperVotesOf } from '#lib/board/rules/votes'
-import { viewBoard } from '#lib/board/view/view'
+import type { Board, Settings } from '#domains/board/model/state'
+import { paperVotesOf } from '#domains/board/rules/votes'
+import { viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { viewKind } from '#lib/board/rules/policy'
+import { viewKind } from '#domains/board/rules/policy'
 
 const nobody = { moderator: false, checkedIn: false, participant: null }
 const viewers = {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { applyEvents, decide } from '#lib/board/decide/decide'
-import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, votesSpent } from '#lib/board/model/state'
-import { nextTimer } from '#lib/board/view/next-timer'
+import { applyEvents, decide } from '#domains/board/decide/decide'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { type Board, votesSpent } from '#domains/board/model/state'
+import { nextTimer } from '#domains/board/view/next-timer'
 import {
   newPracticeBoard,
   nextSimulatedCommand,
   practiceModeratorId,
   simulatedIds,
-} from '#lib/board/view/practice-board-simulation'
+} from '#domains/board/view/practice-board-simulation'
+import { defaultBoard } from '#domains/site/schema-board-defaults'
 import { newId } from '#lib/ids'
-import { defaultBoard } from '#lib/site/schema-board-defaults'
 import { act, type CommandDraft, site } from './boards.ts'
 
 const start = Date.UTC(2026, 3, 1, 12)

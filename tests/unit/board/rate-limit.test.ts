@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { Claim } from '#lib/board/context/guest-cookie'
-import type { BoardRequest } from '#lib/board/write/board-change-request'
-import { CommandRateLimiter } from '#lib/board/write/rate-limit'
+import type { Claim } from '#domains/board/context/guest-cookie'
+import type { BoardRequest } from '#domains/board/write/board-change-request'
+import { CommandRateLimiter } from '#domains/board/write/rate-limit'
 
 beforeEach(() => {
   vi.useFakeTimers()

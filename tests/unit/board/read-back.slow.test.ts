@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { applyEvents, decide } from '#lib/board/decide/decide'
-import type { Board, Id, Round } from '#lib/board/model/state'
-import { boardFromRows, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/board-row-mapping'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { applyEvents, decide } from '#domains/board/decide/decide'
+import type { Board, Id, Round } from '#domains/board/model/state'
+import { boardFromRows, flattenedColumnsOf, type StoredBoardRow } from '#domains/board/store/board-row-mapping'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { withoutWords } from '#tests/support/board/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
@@ -56,7 +56,7 @@ function readBack(board: Board): Board {
       .toSorted((a, b) => a.openedAt - b.openedAt || (a.id < b.id ? -1 : 1)),
     thumbs: cells(new Map([...rounds].map(([id, { thumbs }]) => [id, thumbs]))),
     lines: byPosition(lines),
-    // On a real board, no two people join at the same instant (lib/board/write/command-batch.ts). Here they may.
+    // On a real board, no two people join at the same instant (lib/domains/board/write/command-batch.ts). Here they may.
     participants: [...participants.values()].toSorted((a, b) => a.joinedAt - b.joinedAt),
     acts: byPosition(acts).map((done) => ({ ...done, undo: asJsonb(done.undo) as typeof done.undo })),
   }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type Board, votesSpent } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import { type Board, votesSpent } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Reader } from '#lib/board/live/reader'
-import { Room } from '#lib/board/live/room'
-import type { Board, Id } from '#lib/board/model/state'
-import type { Identity } from '#lib/board/store/identities'
-import type { StreamPosition } from '#lib/board/view/stream-position'
-import { Presence } from '#lib/board/write/presence-tracker'
+import type { Reader } from '#domains/board/live/reader'
+import { Room } from '#domains/board/live/room'
+import type { Board, Id } from '#domains/board/model/state'
+import type { Identity } from '#domains/board/store/identities'
+import type { StreamPosition } from '#domains/board/view/stream-position'
+import { Presence } from '#domains/board/write/presence-tracker'
 import { aBoard, act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 
 beforeEach(() => vi.useFakeTimers())

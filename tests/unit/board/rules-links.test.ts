@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { distinctUrlsIn, urlsOfLine } from '#lib/board/view/extract-urls'
+import { distinctUrlsIn, urlsOfLine } from '#domains/board/view/extract-urls'
 
 it('finds each address in a line once, without the punctuation around it', () => {
   expect(distinctUrlsIn('Read https://example.org/raft, then (http://example.org/b_(c)).')).toEqual([

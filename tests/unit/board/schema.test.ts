@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { boardCommand, participantBody } from '#lib/board/model/schema'
+import { boardCommand, participantBody } from '#domains/board/model/schema'
 
 const id = '0b9d7b3e-3c55-4a86-9d3f-1c2d3e4f5a6b'
 const other = '1c9d7b3e-3c55-4a86-9d3f-1c2d3e4f5a6b'

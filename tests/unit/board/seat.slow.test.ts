@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { privateViewOf, Reader, type Viewer, viewerAccessOf } from '#lib/board/live/reader'
-import { withoutNamesAndTexts } from '#lib/board/model/board-events'
-import type { Board, Settings } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
+import { privateViewOf, Reader, type Viewer, viewerAccessOf } from '#domains/board/live/reader'
+import { withoutNamesAndTexts } from '#domains/board/model/board-events'
+import type { Board, Settings } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, command, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]

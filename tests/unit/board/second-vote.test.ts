@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { lastUndoableAction } from '#lib/board/evolve/undo'
-import type { Board, Settings } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { lastUndoableAction } from '#domains/board/evolve/undo'
+import type { Board, Settings } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

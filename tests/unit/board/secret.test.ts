@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
-import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
+import { withOwnSecretTopics } from '#domains/board/view/fill-in-own-secret-topics'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#domains/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const others = ['public', 'participant'] as const

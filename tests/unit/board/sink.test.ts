@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { createStreamSink, highWaterMark } from '#lib/board/live/response-stream-sink'
+import { createStreamSink, highWaterMark } from '#domains/board/live/response-stream-sink'
 import type { StreamConnection } from '#lib/http/direct-socket-stream'
 
 const bytes = (text: string) => new TextEncoder().encode(text)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { viewBoard } from '#domains/board/view/view'
 import { act, answer, by, type CommandDraft, discussingTea, noon, seconds } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { StreamLimits } from '#lib/board/live/stream-limits'
+import { StreamLimits } from '#domains/board/live/stream-limits'
 
 const nobody = { sessionId: null, who: null, guest: null }
 const bo = { ...nobody, guest: 'bo' }

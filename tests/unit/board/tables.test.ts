@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { decide } from '#lib/board/decide/decide'
-import type { Board, Settings } from '#lib/board/model/state'
-import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countedIdsForThumbVote } from '#lib/board/rules/thumb-vote'
-import { nextTimers } from '#lib/board/view/next-timer'
-import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/single-table-view'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { decide } from '#domains/board/decide/decide'
+import type { Board, Settings } from '#domains/board/model/state'
+import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#domains/board/model/tables'
+import { countedIdsForThumbVote } from '#domains/board/rules/thumb-vote'
+import { nextTimers } from '#domains/board/view/next-timer'
+import { applyPatch, diffViews } from '#domains/board/view/patch'
+import { sortTopicsForTable, tableLabelOf, viewForTable } from '#domains/board/view/single-table-view'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,

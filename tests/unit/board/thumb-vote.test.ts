@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { evolve } from '#lib/board/evolve/evolve'
-import type { Board, ThumbValue } from '#lib/board/model/state'
-import { thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
-import { viewBoard } from '#lib/board/view/view'
+import { evolve } from '#domains/board/evolve/evolve'
+import type { Board, ThumbValue } from '#domains/board/model/state'
+import { thumbVoteOutcomeOf } from '#domains/board/rules/thumb-vote'
+import { viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,

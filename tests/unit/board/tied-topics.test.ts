@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openTopicIdsOf } from '#lib/board/model/topic-order'
+import { openTopicIdsOf } from '#domains/board/model/topic-order'
 import { aBoard, act, by, discussingTea, withTopics } from './boards.ts'
 
 /** The order of the topics without votes while Ana's Tea is discussed, if she also proposed `anasTopic`. */

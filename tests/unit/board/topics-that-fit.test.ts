@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#lib/board/view/topic-time-estimates'
-import { viewBoard } from '#lib/board/view/view'
+import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#domains/board/view/topic-time-estimates'
+import { viewBoard } from '#domains/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds } from '#tests/unit/board/boards'
 
 type Topic = Queue['topics'][number]

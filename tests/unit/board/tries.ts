@@ -1,6 +1,6 @@
-import type { BoardActor } from '#lib/board/decide/decide'
-import type { SystemCommand } from '#lib/board/decide/people'
-import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
+import type { BoardActor } from '#domains/board/decide/decide'
+import type { SystemCommand } from '#domains/board/decide/people'
+import { type BoardCommand, boardCommand } from '#domains/board/model/schema'
 import type {
   Act,
   Board,
@@ -13,9 +13,9 @@ import type {
   Settings,
   TableState,
   Topic,
-} from '#lib/board/model/state'
-import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
-import { moderatesThisBoard } from '#lib/board/rules/policy'
+} from '#domains/board/model/state'
+import { earlierTopicKey, type Sources } from '#domains/board/rules/carry-over'
+import { moderatesThisBoard } from '#domains/board/rules/policy'
 import { aimsOf } from '#tests/unit/board/aims'
 import { type CommandDraft, noon } from '#tests/unit/board/boards'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Board, Settings } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board, Settings } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { BoardCommand } from '#lib/board/model/schema'
-import { applyPendingCommands } from '#lib/board/view/optimistic-updates'
-import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { applyPendingCommands } from '#domains/board/view/optimistic-updates'
+import { applyPatch, diffViews } from '#domains/board/view/patch'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,

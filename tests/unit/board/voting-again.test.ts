@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { viewBoard } from '#lib/board/view/view'
+import { viewBoard } from '#domains/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, votingOnTea, withTopics } from './boards.ts'
 
 const [ana, mo] = [by('ana'), by('mo')]

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { accentCssVariablesOf, accentShades } from '#lib/site/rules-accent-color'
+import { accentCssVariablesOf, accentShades } from '#domains/site/rules-accent-color'
 
 type Oklch = [number, number, number]
 

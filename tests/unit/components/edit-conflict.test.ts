@@ -4,7 +4,7 @@ import { mergeNotesEdit } from '#components/notes/notes-form-values.ts'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-form-values.ts'
 import { mergeSettingsEdit } from '#components/site/settings-form-values.ts'
-import { questionsToFormRows } from '#lib/events/edit/rules-rsvp-questions'
+import { questionsToFormRows } from '#domains/events/edit/rules-rsvp-questions'
 import { editConflict } from '#lib/result'
 
 it('names no field that only I changed', () => {

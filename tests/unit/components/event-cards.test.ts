@@ -8,9 +8,9 @@ import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
 import { placeName } from '#components/events/place-name.ts'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
-import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { type EventView, missingNotesText } from '#lib/events/view'
-import type { SiteView } from '#lib/site/view'
+import type { TopicsAndGuests } from '#domains/board/queries-topics-and-guests'
+import { type EventView, missingNotesText } from '#domains/events/view'
+import type { SiteView } from '#domains/site/view'
 import { inLanguage } from '#lib/translation/catalogs'
 
 const day = 24 * 3600_000

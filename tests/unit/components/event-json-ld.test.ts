@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
-import type { EventPageView } from '#lib/events/view'
+import type { EventPageView } from '#domains/events/view'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const url = 'https://meet.example.org/events/chat'

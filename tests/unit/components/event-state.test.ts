@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
-import type { ManagedEvent } from '#lib/events/pages/queries'
+import type { ManagedEvent } from '#domains/events/pages/queries'
 
 const act = async () => ({ failure: null, values: {} })
 const shown = (change: object, past = false) => {

@@ -13,8 +13,8 @@ import { NotesVisibilityHint } from '#components/notes/notes-visibility-hint.tsx
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
 import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { SiteAccessProvider } from '#components/ui/site-access.tsx'
+import { defaultSite } from '#domains/site/view-default-site'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { defaultSite } from '#lib/site/view-default-site'
 import { aBoard } from '#tests/unit/board/boards'
 import { drawn } from './board/drawn.ts'
 

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterAll, expect, it, vi } from 'vitest'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
-import type { EventPageView } from '#lib/events/view'
+import type { EventPageView } from '#domains/events/view'
 
 // Other files have loaded these modules without the mock, or load them after this one.
 vi.hoisted(() => vi.resetModules())

@@ -9,8 +9,8 @@ import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
-import type { GuestsPage } from '#lib/events/guests/view'
-import type { ManagedEvent } from '#lib/events/pages/queries'
+import type { GuestsPage } from '#domains/events/guests/view'
+import type { ManagedEvent } from '#domains/events/pages/queries'
 
 const words = (element: ReactElement) =>
   renderToStaticMarkup(element)

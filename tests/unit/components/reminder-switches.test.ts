@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { type OptionalMail, optionalMails } from '#lib/events/rules-reminders'
+import { type OptionalMail, optionalMails } from '#domains/events/rules-reminders'
 
 const hour = 3600_000
 const action: FormAction = async (state) => state

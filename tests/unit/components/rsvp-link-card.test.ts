@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { RsvpLinkCard, type RsvpLinkCardProps } from '#components/events/rsvp/rsvp-link-card.tsx'
-import { rsvpOutcomeOf } from '#lib/events/rsvp/view-outcome'
+import { rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
 
 const event = {
   id: 'e',

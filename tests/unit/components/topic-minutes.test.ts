@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { elapsedMinutesOf, topicMinutesText } from '#components/ui/topic-minutes.ts'
-import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
+import { buildNotesDraftMarkdown } from '#domains/notes/text/rules'
 
 const minute = 60_000
 const part = (minutes: number) => ({ ms: minutes * minute })

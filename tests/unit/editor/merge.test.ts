@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareTexts, mergeListFields, mergeTexts } from '#lib/site/rules-text-versions'
+import { compareTexts, mergeListFields, mergeTexts } from '#domains/site/rules-text-versions'
 
 /** Each letter is a line. */
 const text = (letters: string) => [...letters].join('\n')

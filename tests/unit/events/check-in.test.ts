@@ -10,7 +10,7 @@ import {
   searchCheckInList,
   withLatestGuests,
   withPendingCheckIns,
-} from '#lib/events/check-in/view'
+} from '#domains/events/check-in/view'
 
 const guest = (name: string, change: Partial<CheckInGuest> = {}): CheckInGuest => ({
   ...{

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { titleWithNextFreeNumber } from '#lib/events/rules-title-numbers'
+import { titleWithNextFreeNumber } from '#domains/events/rules-title-numbers'
 
 it.each([
   ['Chat #04', [], 'Chat #05'],

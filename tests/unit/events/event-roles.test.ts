@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { applySeriesSettings, findChangedSettings } from '#lib/events/recurrence/rules-inherited-settings'
-import { unfilledRoleCountsOf } from '#lib/events/roles/rules'
-import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
-import { mergeSettings } from '#lib/events/rules-event-row'
-import { eventBody } from '#lib/events/schema'
+import { applySeriesSettings, findChangedSettings } from '#domains/events/recurrence/rules-inherited-settings'
+import { unfilledRoleCountsOf } from '#domains/events/roles/rules'
+import { openRolesPhrase, rolesPhrase } from '#domains/events/roles/view'
+import { mergeSettings } from '#domains/events/rules-event-row'
+import { eventBody } from '#domains/events/schema'
 
 const noneWanted = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
 

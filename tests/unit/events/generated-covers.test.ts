@@ -10,9 +10,9 @@ import {
   largestSeed,
   nextCoverSeed,
   parseCoverFileName,
-} from '#lib/events/pictures/view'
-import { coverColorCount, coverColors } from '#lib/events/pictures/view-colors'
-import { distanceBetween, drawCover, layOutCover } from '#lib/events/pictures/view-generated-cover'
+} from '#domains/events/pictures/view'
+import { coverColorCount, coverColors } from '#domains/events/pictures/view-colors'
+import { distanceBetween, drawCover, layOutCover } from '#domains/events/pictures/view-generated-cover'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
 const anEvent = (title: string, seed = 9) => ({ title, cover: null, generatedCover: { accent: null, seed } })

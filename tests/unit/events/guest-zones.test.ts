@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { describeStartForGuests, describeStartsForGuests, type ZoneCount } from '#lib/events/changes/rules-time-zones'
+import {
+  describeStartForGuests,
+  describeStartsForGuests,
+  type ZoneCount,
+} from '#domains/events/changes/rules-time-zones'
 
 const [berlin, tokyo, pacific] = ['Europe/Berlin', 'Asia/Tokyo', 'America/Los_Angeles']
 const noon = { startsAt: new Date('2098-01-15T20:00:00Z'), timeZone: pacific }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { occasionOf } from '#lib/board/rules/meeting-time'
-import { isPostponed } from '#lib/events/changes/rules-reschedule-and-cancel'
-import { isMeetingTime, nextMeetingChangeAt } from '#lib/events/rules-meeting-time'
+import { occasionOf } from '#domains/board/rules/meeting-time'
+import { isPostponed } from '#domains/events/changes/rules-reschedule-and-cancel'
+import { isMeetingTime, nextMeetingChangeAt } from '#domains/events/rules-meeting-time'
 
 const at = (time: string) => new Date(`2027-01-14T${time}Z`)
 const meeting = { startsAt: at('18:00').toISOString(), endsAt: at('19:00').toISOString(), hasTime: true }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-form-values.ts'
-import type { ManagedEvent } from '#lib/events/pages/queries'
-import type { EventView } from '#lib/events/view'
+import type { ManagedEvent } from '#domains/events/pages/queries'
+import type { EventView } from '#domains/events/view'
 
 const last = {
   ...{ startsAt: '2027-01-14T02:00:00Z', endsAt: '2027-01-14T03:30:00Z', timeZone: 'America/Los_Angeles' },

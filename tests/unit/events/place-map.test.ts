@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isPlaceUndecided } from '#lib/events/venue/rules'
+import { isPlaceUndecided } from '#domains/events/venue/rules'
 
 it.each([
   ...['TBA', 'tbd', 'TBC!', 't.b.a.', 'T. B. D.', '(TBA)', 'TBA/TBD', '?', '???', '-', '…', 'N/A', 'Unknown'],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { questionsFromRows, questionsToFormRows } from '#lib/events/edit/rules-rsvp-questions'
-import { checkRsvpAnswers, mergeEditedQuestions } from '#lib/events/rules-rsvp-questions'
+import { questionsFromRows, questionsToFormRows } from '#domains/events/edit/rules-rsvp-questions'
+import { checkRsvpAnswers, mergeEditedQuestions } from '#domains/events/rules-rsvp-questions'
 
 it.each([
   '',

@@ -7,7 +7,7 @@ import {
   parseQuestions,
   type Question,
   questionsErrorOf,
-} from '#lib/events/rules-rsvp-questions'
+} from '#domains/events/rules-rsvp-questions'
 
 const questions = mergeEditedQuestions(
   [],

@@ -6,7 +6,7 @@ import {
   rsvpLinkExpiry,
   shouldSignInOnRsvpConfirm,
   withOnlyPlaceOrMeetingLink,
-} from '#lib/events/rules'
+} from '#domains/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000

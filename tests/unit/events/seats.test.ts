@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { checkEventAcceptsRsvps } from '#lib/events/rules'
+import { checkEventAcceptsRsvps } from '#domains/events/rules'
 import {
   computeWaitlistPromotions,
   decideSeatStatus,
@@ -12,7 +12,7 @@ import {
   selectPartiesToSeat,
   statusAfterUndo,
   type WaitingParty,
-} from '#lib/events/seats-and-waitlist/rules'
+} from '#domains/events/seats-and-waitlist/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { recurrenceDays } from '#lib/calendar/recurrence'
-import type { Repeat, Weekday } from '#lib/events/recurrence/rules'
+import type { Repeat, Weekday } from '#domains/events/recurrence/rules'
 import {
   describePattern,
   monthlyPatternOf,
@@ -8,22 +7,23 @@ import {
   recurrenceRuleOf,
   repeats,
   weekdays,
-} from '#lib/events/recurrence/rules'
+} from '#domains/events/recurrence/rules'
 import {
   addDays,
   mapOldToNewDates,
   scheduleOf,
   seriesDateInWeekOrMonth,
-} from '#lib/events/recurrence/rules-event-dates'
+} from '#domains/events/recurrence/rules-event-dates'
 import {
   applySeriesSettings,
   findChangedSettings,
   formatSettingNames,
   overriddenSettingsOf,
   settingGroupsOf,
-} from '#lib/events/recurrence/rules-inherited-settings'
-import { numberedEventTitleOf, numberTitlesInOrder, seriesName } from '#lib/events/recurrence/rules-titles'
-import { mergeSettings } from '#lib/events/rules-event-row'
+} from '#domains/events/recurrence/rules-inherited-settings'
+import { numberedEventTitleOf, numberTitlesInOrder, seriesName } from '#domains/events/recurrence/rules-titles'
+import { mergeSettings } from '#domains/events/rules-event-row'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 
 it('reads back every pattern that a form can make', () => {
   for (const repeat of repeats)

@@ -3,10 +3,10 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { EventForm } from '#components/events/edit/event-form.tsx'
-import { readEvent } from '#lib/events/pages/api'
-import { eventFields, maxLinksLength } from '#lib/events/schema'
-import { eventSettings, publicSettings, settingNames } from '#lib/events/schema-settings'
-import { recordSchemas } from '#lib/export/community/schema'
+import { readEvent } from '#domains/events/pages/api'
+import { eventFields, maxLinksLength } from '#domains/events/schema'
+import { eventSettings, publicSettings, settingNames } from '#domains/events/schema-settings'
+import { recordSchemas } from '#domains/export/community/schema'
 
 it('has a field in the form for each setting', () => {
   const form = createElement(EventForm, {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { eventPreviewContent } from '#components/events/link-preview-content.ts'
-import { isFull, seatsLeftLabel, seatsTakenLabel } from '#lib/events/seats-and-waitlist/view'
+import { isFull, seatsLeftLabel, seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
 
 it.each([
   [0, null, '0 going', '0 going'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { callLinkHint, placeLabel } from '#lib/events/view'
+import { callLinkHint, placeLabel } from '#domains/events/view'
 
 it('promises the link only for an upcoming event', () => {
   const online = { mode: 'online', place: null } as const

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { withSubmittedValues } from '#components/events/edit/event-form-state.ts'
 import { stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
-import { withRowsFromForm } from '#lib/events/edit/rules-with-rows'
-import { serializeWithRows, withRowsToFormValues } from '#lib/events/rules-with'
-import { withRowsInput } from '#lib/events/schema-with'
+import { withRowsFromForm } from '#domains/events/edit/rules-with-rows'
+import { serializeWithRows, withRowsToFormValues } from '#domains/events/rules-with'
+import { withRowsInput } from '#domains/events/schema-with'
 import { newId } from '#lib/ids'
 import { editConflict, ok } from '#lib/result'
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { questionsFromRows, questionsToFormRows } from '#lib/events/edit/rules-rsvp-questions'
+import { questionsFromRows, questionsToFormRows } from '#domains/events/edit/rules-rsvp-questions'
 import { defaultLanguage, setSiteLanguage } from '#lib/language'
 
 afterEach(() => setSiteLanguage(defaultLanguage))

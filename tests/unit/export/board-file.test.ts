@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
-import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
-import { boardCopy } from '#lib/export/schema'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#domains/export/rules-board'
+import { boardCopy } from '#domains/export/schema'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 
 const event = { title: 'Coffee *Chat*', date: '2026-12-10', address: 'https://example.org/events/december' }

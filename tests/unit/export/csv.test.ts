@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { toSpreadsheetSafeCsv } from '#lib/export/rules-csv'
+import { toSpreadsheetSafeCsv } from '#domains/export/rules-csv'
 
 const cell = fc.oneof(
   fc.string({ unit: fc.constantFrom(...',;"\'\r\n\t =+-@.[]\\a0é☕') }),

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { dueDate } from '#lib/board/model/schema'
-import { recurrenceRuleOf, repeats, weekdays } from '#lib/events/recurrence/rules'
-import { eventFields } from '#lib/events/schema'
-import { recordSchemas } from '#lib/export/community/schema'
+import { dueDate } from '#domains/board/model/schema'
+import { recurrenceRuleOf, repeats, weekdays } from '#domains/events/recurrence/rules'
+import { eventFields } from '#domains/events/schema'
+import { recordSchemas } from '#domains/export/community/schema'
+import { entryBody } from '#domains/resources/library/schema'
 import { renderArticle } from '#lib/markdown/article'
-import { entryBody } from '#lib/resources/library/schema'
 import { tagLimits, tagList, webAddress } from '#lib/text'
 
 // Whatever a form takes, an import of the export takes again.

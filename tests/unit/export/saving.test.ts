@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { ReadableStream } from 'node:stream/web'
 import { unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { saveFilesToFolder } from '#lib/export/community/save-to-folder'
-import { streamZip } from '#lib/export/community/stream-zip'
-import type { SaveFile } from '#lib/export/community/view-export-files'
+import { saveFilesToFolder } from '#domains/export/community/save-to-folder'
+import { streamZip } from '#domains/export/community/stream-zip'
+import type { SaveFile } from '#domains/export/community/view-export-files'
 import { allowLog } from '#tests/support/runner/strict-log'
 
 function aFolder(): string {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { renderPageHtml } from '#lib/export/community/view-html'
-import { markdownOf } from '#lib/export/community/view-markdown'
-import type { StaticPage } from '#lib/export/community/view-static-pages'
+import { renderPageHtml } from '#domains/export/community/view-html'
+import { markdownOf } from '#domains/export/community/view-markdown'
+import type { StaticPage } from '#domains/export/community/view-static-pages'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const markdown = '## Raft\n\n*5 votes, 10 minutes*\n\n> Why?\n\n- [ ] Read it\n- Logs\n\n### Takeaways\n\n- Elect one'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { LoggedEvent } from '#lib/board/model/board-events'
-import type { Board, Id } from '#lib/board/model/state'
+import type { LoggedEvent } from '#domains/board/model/board-events'
+import type { Board, Id } from '#domains/board/model/state'
 import { nothingIsOverdue, tablesHold } from '#tests/faults/checks/tables'
 import { act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 

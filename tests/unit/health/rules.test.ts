@@ -5,7 +5,7 @@ import {
   type HealthFacts,
   hasWorkingDailyBackups,
   type MailFailureGroup,
-} from '#lib/health/rules'
+} from '#domains/health/rules'
 
 const now = new Date('2027-03-14T12:00:00Z')
 const hoursAgo = (hours: number) => new Date(now.getTime() - hours * 3_600_000)

@@ -3,10 +3,10 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
+import { maxPictureBytes } from '#domains/site/pictures/rules'
 import { bodyLimitOf, largestTextBody } from '#lib/http/handler/body-limit'
 import { readBody } from '#lib/http/handler/read-request-body'
 import { isOperation } from '#lib/http/openapi/openapi'
-import { maxPictureBytes } from '#lib/site/pictures/rules'
 import type { Schema } from '#tests/support/network/openapi-document'
 
 type Field = Omit<Schema, 'items'> & { items?: Field; maxItems?: number; pattern?: string; contentEncoding?: string }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { z } from 'zod'
-import { questionSlots } from '#lib/events/rules-rsvp-questions'
-import { rsvpActionBody } from '#lib/events/schema'
+import { questionSlots } from '#domains/events/rules-rsvp-questions'
+import { rsvpActionBody } from '#domains/events/schema'
+import { signInBody } from '#domains/people/person/schema'
 import { fieldNames } from '#lib/http/handler/form-field-names'
-import { signInBody } from '#lib/people/person/schema'
 
 it('finds the fields of objects, unions and wrapped schemas', () => {
   expect(fieldNames(signInBody)).toEqual(new Set(['email', 'to']))

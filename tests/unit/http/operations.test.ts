@@ -3,9 +3,9 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import { clearGuestCookie } from '#domains/board/context/guest-cookie'
 import { makeSeatCookie } from '#lib/auth/seat-cookie'
 import { sessionCookie } from '#lib/auth/session'
-import { clearGuestCookie } from '#lib/board/context/guest-cookie'
 import { type Handler, operation } from '#lib/http/handler/api-operation'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
@@ -33,7 +33,7 @@ const operations = new Set<unknown>(declared.flatMap((module) => Object.values(m
 describe('the document of the API', () => {
   it('is built from the operations that handlers validate with', () => {
     const stray = handlers.flat().filter((handler) => !operations.has(handler.operation))
-    const hint = 'declare an operation() in lib/<domain>/api.ts and hand it to handle or handleForm'
+    const hint = 'declare an operation() in lib/domains/<domain>/api.ts and hand it to handle or handleForm'
     expect(stray.map(({ file, method }) => `${method} of ${file}: ${hint}`)).toEqual([])
   })
 
@@ -49,7 +49,7 @@ describe('the document of the API', () => {
       Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
     )
     const served = handlers.flat().map(({ method, path }) => `${method} ${path}`)
-    const hint = 'app/api/openapi.json/route.ts gathers every lib/<domain>/**/api*.ts'
+    const hint = 'app/api/openapi.json/route.ts gathers every lib/domains/<domain>/**/api*.ts'
     expect(known.toSorted(), hint).toEqual(served.toSorted())
     expect(operations.size).toBe(served.length)
   })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { returnPath } from '#lib/people/person/schema'
+import { returnPath } from '#domains/people/person/schema'
 
 it.each(['/', '/events/a-b/board', '/organize?done=created#x', '/a.b/c..d', `/${'x'.repeat(999)}`])(
   'leads to %s',

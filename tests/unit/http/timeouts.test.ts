@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
-import { heartbeatMs } from '#lib/board/live/server-sent-events'
+import { heartbeatMs } from '#domains/board/live/server-sent-events'
 import { createServerWithTimeouts } from '#lib/http/server/connection-timeouts'
 
 const cleanUp: (() => void)[] = []

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { writeInBatches } from '#lib/import/content/write-context'
+import { writeInBatches } from '#domains/import/content/write-context'
 
 const lengthOf = (length: number) => length
 const prepare = async (length: number) => length

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { strToU8, type Zippable, zipSync } from 'fflate'
 import { expect, it, onTestFinished } from 'vitest'
-import { openPath } from '#lib/import/files/open-upload-or-path'
+import { openPath } from '#domains/import/files/open-upload-or-path'
 import { readFiles, readSource } from '#tests/support/text/imports'
 
 const note = strToU8('We talked about tea.')

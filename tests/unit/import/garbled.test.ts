@@ -1,6 +1,6 @@
 import iconv from 'iconv-lite'
 import { expect, it } from 'vitest'
-import { openUpload } from '#lib/import/files/open-upload-or-path'
+import { openUpload } from '#domains/import/files/open-upload-or-path'
 import { readFiles, uploadOf } from '#tests/support/text/imports'
 
 it.each([

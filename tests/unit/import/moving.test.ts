@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
+import { readPeople } from '#domains/import/people/read-people-file'
+import { assignSeats } from '#domains/import/people/rules'
+import type { ImportOptions } from '#domains/import/schema'
 import { newId } from '#lib/ids'
-import { readPeople } from '#lib/import/people/read-people-file'
-import { assignSeats } from '#lib/import/people/rules'
-import type { ImportOptions } from '#lib/import/schema'
 import { calendarOf, readFiles } from '#tests/support/text/imports'
 
 describe('a waitlist', () => {

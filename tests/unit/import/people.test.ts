@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
-import type { ColumnChoice } from '#lib/import/view'
+import type { ColumnChoice } from '#domains/import/view'
 import { readFiles } from '#tests/support/text/imports'
 
 const read = (content: string | Uint8Array, columns?: ColumnChoice, name = 'list') =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Item } from '#lib/import/planned-item-types'
+import type { Item } from '#domains/import/planned-item-types'
 import { calendarOf, type Files, readFiles, readme } from '#tests/support/text/imports'
 
 const kinds = ['text', 'event', 'series', 'entry', 'resource', 'tag', 'topic'] as const

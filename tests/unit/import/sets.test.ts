@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { findActionItems } from '#domains/notes/action-items/rules'
+import { topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdown } from '#lib/markdown/render'
-import { findActionItems } from '#lib/notes/action-items/rules'
-import { topicTitlesOf } from '#lib/notes/view'
 import { type Files, readFiles } from '#tests/support/text/imports'
 
 const tuesdays = ['2023-01-03', '2023-02-07', '2023-03-07', '2023-04-04', '2023-05-02', '2023-06-06']

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
+import { readPeople } from '#domains/import/people/read-people-file'
+import { decidePersonOutcome } from '#domains/import/people/rules'
+import type { ImportOptions } from '#domains/import/schema'
 import { newId } from '#lib/ids'
-import { readPeople } from '#lib/import/people/read-people-file'
-import { decidePersonOutcome } from '#lib/import/people/rules'
-import type { ImportOptions } from '#lib/import/schema'
 import { readFiles } from '#tests/support/text/imports'
 
 const guests = { eventId: newId() }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findTimes } from '#lib/import/find-dates-and-times'
+import { findTimes } from '#domains/import/find-dates-and-times'
 import { readFiles } from '#tests/support/text/imports'
 
 function timesIn(line: string): string {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#lib/mail/rules-bounce'
-import { deliveryFailureCauseOf } from '#lib/mail/rules-delivery-failures'
+import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#domains/mail/rules-bounce'
+import { deliveryFailureCauseOf } from '#domains/mail/rules-delivery-failures'
 import { damaged, fuzz, promptly } from '#tests/support/text/fuzz'
 
 const report = (status: string, action = 'failed') =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { senderDnsRecords } from '#lib/mail/rules'
-import { deliveryFailureCauseOf, isPermanentFailure } from '#lib/mail/rules-delivery-failures'
+import { senderDnsRecords } from '#domains/mail/rules'
+import { deliveryFailureCauseOf, isPermanentFailure } from '#domains/mail/rules-delivery-failures'
 
 it.each([
   ['DATA', '550 You have reached your daily email sending quota.', 'quota', false],

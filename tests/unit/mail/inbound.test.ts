@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { isDeadAddress } from '#domains/mail/rules-bounce'
+import { parseInboundWebhookBody } from '#domains/mail/rules-inbound'
 import { parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
-import { isDeadAddress } from '#lib/mail/rules-bounce'
-import { parseInboundWebhookBody } from '#lib/mail/rules-inbound'
 import {
   aBounce,
   aReply,

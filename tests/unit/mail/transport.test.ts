@@ -1,6 +1,6 @@
 import { createTransport } from 'nodemailer'
 import { expect, it } from 'vitest'
-import { transportOptions } from '#lib/mail/rules-smtp-options'
+import { transportOptions } from '#domains/mail/rules-smtp-options'
 
 const publicSite = { siteUrl: 'https://meet.example.org', mailFrom: 'hello@example.org' }
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import type { Element, Nodes, Root } from 'hast'
 import { describe, expect, it } from 'vitest'
+import { countWords, minutesToRead, tableOfContentsOf } from '#domains/resources/library/view-library-page'
 import { renderArticle, renderArticleOrThrow } from '#lib/markdown/article'
-import { countWords, minutesToRead, tableOfContentsOf } from '#lib/resources/library/view-library-page'
 import { entries } from '#prisma/seed/entries'
 
 const elements = (node: Nodes): Element[] => [

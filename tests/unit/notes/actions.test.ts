@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { findActionItems, withActionDone } from '#domains/notes/action-items/rules'
+import { buildNotesDraftMarkdown } from '#domains/notes/text/rules'
+import { linesOf } from '#domains/notes/topics/view-blocks'
+import { notesOutlineOf } from '#domains/notes/topics/view-outline'
+import { shownPartsOf } from '#domains/notes/topics/view-shown-parts'
 import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { findActionItems, withActionDone } from '#lib/notes/action-items/rules'
-import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
-import { linesOf } from '#lib/notes/topics/view-blocks'
-import { notesOutlineOf } from '#lib/notes/topics/view-outline'
-import { shownPartsOf } from '#lib/notes/topics/view-shown-parts'
 
 const states = (markdown: string) => findActionItems(markdown).map(({ text, done }) => [text, done])
 

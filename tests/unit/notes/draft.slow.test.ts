@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
+import { findActionItems } from '#domains/notes/action-items/rules'
+import { renderDraft } from '#domains/notes/editing/commands-draft-from-board'
+import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
+import { topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
-import { findActionItems } from '#lib/notes/action-items/rules'
-import { renderDraft } from '#lib/notes/editing/commands-draft-from-board'
-import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/text/rules'
-import { topicTitlesOf } from '#lib/notes/view'
 
 function aTopic(topic: Partial<DraftTopic> = {}): DraftTopic {
   return { title: 'Tea', votes: 0, spentMs: 0, discussedOrder: null, lines: [], ...topic }

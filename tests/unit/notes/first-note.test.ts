@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest'
+import { buildNotesDraftMarkdown, type DraftLine } from '#domains/notes/text/rules'
+import { firstNoteOf } from '#domains/notes/topics/view-first-note'
 import { defaultLanguage, languageCodes, setSiteLanguage } from '#lib/language'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { buildNotesDraftMarkdown, type DraftLine } from '#lib/notes/text/rules'
-import { firstNoteOf } from '#lib/notes/topics/view-first-note'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 

@@ -1,14 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest'
+import { findActionItems } from '#domains/notes/action-items/rules'
+import { buildWithdrawnLineFilters } from '#domains/notes/editing/rules'
+import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
+import { withMissingItems } from '#domains/notes/text/rules-missing-board-items'
+import { topicSectionsOf } from '#domains/notes/topics/rules'
+import { takeawaysOf } from '#domains/notes/topics/view'
+import { notesOutlineOf } from '#domains/notes/topics/view-outline'
+import { shownPartsOf } from '#domains/notes/topics/view-shown-parts'
 import { defaultLanguage, type Language, languageCodes, setSiteLanguage, testLanguage } from '#lib/language'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { findActionItems } from '#lib/notes/action-items/rules'
-import { buildWithdrawnLineFilters } from '#lib/notes/editing/rules'
-import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/text/rules'
-import { withMissingItems } from '#lib/notes/text/rules-missing-board-items'
-import { topicSectionsOf } from '#lib/notes/topics/rules'
-import { takeawaysOf } from '#lib/notes/topics/view'
-import { notesOutlineOf } from '#lib/notes/topics/view-outline'
-import { shownPartsOf } from '#lib/notes/topics/view-shown-parts'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findNameRanges, namesIn } from '#lib/notes/text/rules-find-person-names'
+import { findNameRanges, namesIn } from '#domains/notes/text/rules-find-person-names'
 
 it.each([
   ['Ben’s point, and Okafor agreed', ['Ben Okafor'], ['Ben', 'Okafor']],

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, defaultDraftStyle } from '#lib/notes/text/rules'
-import { missingBoardItems, textOfMissingItem, withMissingItems } from '#lib/notes/text/rules-missing-board-items'
+import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, defaultDraftStyle } from '#domains/notes/text/rules'
+import { missingBoardItems, textOfMissingItem, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 
 const lines: DraftLine[] = [
   { kind: 'note', text: 'Leaders *time out*' },

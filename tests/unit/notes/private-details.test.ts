@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, it } from 'vitest'
-import { findPrivateDetails } from '#lib/notes/text/rules-find-private-details'
+import { findPrivateDetails } from '#domains/notes/text/rules-find-private-details'
 
 const room = 'https://meet.example.org/tea_room'
 const calls = [`${room}?pwd=1`, 'https://video.example.org/watch?v=live', 'https://example.org/#tea']

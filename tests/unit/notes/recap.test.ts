@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { socialMediaRecapOf } from '#lib/notes/rules-social-media-recap'
+import { socialMediaRecapOf } from '#domains/notes/rules-social-media-recap'
 
 const event = { title: 'Lean Coffee', startsAt: '2026-04-10T01:00:00Z', timeZone: 'America/Los_Angeles' }
 const notes = { url: 'https://example.org/notes/april', topics: ['Clocks', 'Queues'], excerpt: 'They drift.', came: 12 }

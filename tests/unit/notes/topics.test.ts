@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { topicSectionsOf } from '#domains/notes/topics/rules'
+import { assignTopicSlugs, type SavedTopic } from '#domains/notes/topics/rules-slugs'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { topicSectionsOf } from '#lib/notes/topics/rules'
-import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-slugs'
 
 const sections = (markdown: string) => topicSectionsOf(renderMarkdownOrThrow(markdown).tree)
 

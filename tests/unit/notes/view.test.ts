@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { buildNotesDraftMarkdown } from '#domains/notes/text/rules'
+import { excerptOf, filterPhrasesQuotedInNotes, topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { buildNotesDraftMarkdown } from '#lib/notes/text/rules'
-import { excerptOf, filterPhrasesQuotedInNotes, topicTitlesOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
+import { suggestHostAndContact } from '#domains/people/manage/rules-handover'
 import { defaultLanguage, setSiteLanguage } from '#lib/language'
-import { suggestHostAndContact } from '#lib/people/manage/rules-handover'
 
 const ana = { name: 'Ana Lima', email: 'ana@example.org' }
 const noor = { name: 'Noor $1 李', email: 'noor@example.org' }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
-import { offerChange, offerListQuery } from '#lib/people/offers/schema'
-import { offerStates } from '#lib/people/offers/view'
+import { offerStateOf, storedStates } from '#domains/people/offers/rules-states'
+import { offerChange, offerListQuery } from '#domains/people/offers/schema'
+import { offerStates } from '#domains/people/offers/view'
 
 const id = '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11'
 const plain = { planned: false, declined: false }

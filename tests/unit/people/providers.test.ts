@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkProviderProfile, provesCurrentAddress } from '#lib/people/rules-sign-in-providers'
+import { checkProviderProfile, provesCurrentAddress } from '#domains/people/rules-sign-in-providers'
 
 const checked = (profile: object) => {
   const result = checkProviderProfile(profile, 'Example ID')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkRoleChange, isSignInRequestOpen, signInTokenScope, signInTries } from '#lib/people/person/rules'
+import { checkRoleChange, isSignInRequestOpen, signInTokenScope, signInTries } from '#domains/people/person/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const open = { endedAt: null, expiresAt: new Date(now.getTime() + 1), tries: signInTries - 1 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cookies } from '#lib/privacy/view'
+import { cookies } from '#domains/privacy/view'
 import { readSources } from '#tests/architecture/files'
 
 it('the privacy page lists every cookie that the code sets', () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { resourceBody } from '#domains/resources/library/schema'
+import { parseLibraryQuery } from '#domains/resources/library/schema-library'
+import { isResourceKind } from '#domains/resources/library/view'
+import { classifyLinkProblem, deadProblems } from '#domains/resources/link-check/view'
+import { parsePageMetadata } from '#domains/resources/suggestions/rules'
+import { guessResourceKind } from '#domains/resources/suggestions/rules-guess-kind'
 import { paths } from '#lib/paths'
-import { resourceBody } from '#lib/resources/library/schema'
-import { parseLibraryQuery } from '#lib/resources/library/schema-library'
-import { isResourceKind } from '#lib/resources/library/view'
-import { classifyLinkProblem, deadProblems } from '#lib/resources/link-check/view'
-import { parsePageMetadata } from '#lib/resources/suggestions/rules'
-import { guessResourceKind } from '#lib/resources/suggestions/rules-guess-kind'
 import { resources } from '#prisma/seed/resources'
 
 describe('the kinds', () => {

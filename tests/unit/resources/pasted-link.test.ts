@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { returnPathWith, sharedTextOf } from '#app/(site)/suggest/shared-link'
-import { returnPath } from '#lib/people/person/schema'
-import { describeLink } from '#lib/resources/suggestions/rules-link-of-notes'
-import { parsePastedLink } from '#lib/resources/suggestions/rules-pasted-link'
+import { returnPath } from '#domains/people/person/schema'
+import { describeLink } from '#domains/resources/suggestions/rules-link-of-notes'
+import { parsePastedLink } from '#domains/resources/suggestions/rules-pasted-link'
 
 const url = 'https://example.org/a'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { tagChoicesFor } from '#lib/resources/tags/view-choices'
+import { tagChoicesFor } from '#domains/resources/tags/view-choices'
 
 const existing = ['raft', 'resilience', 'Peer to peer', 'Größe']
 

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { boardCommand } from '#lib/board/model/schema'
+import { boardCommand } from '#domains/board/model/schema'
 import { actionRows } from '#tests/support/roles/actions'
 import { commandRows } from '#tests/support/roles/commands'
 import { draftRows, pageRows } from '#tests/support/roles/pages'

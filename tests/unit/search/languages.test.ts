@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
+import { parseSearchQuery, resolveTimeExpressions } from '#domains/search/rules-query'
 import { defaultLanguage, setSiteLanguage } from '#lib/language'
-import { parseSearchQuery, resolveTimeExpressions } from '#lib/search/rules-query'
 
 afterEach(() => setSiteLanguage(defaultLanguage))
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { parseSearchQuery, type Query, resolveTimeExpressions } from '#lib/search/rules-query'
-import type { Calendar } from '#lib/search/rules-time-expressions'
-import { createHighlightMatcher, markMatches } from '#lib/search/view'
+import { parseSearchQuery, type Query, resolveTimeExpressions } from '#domains/search/rules-query'
+import type { Calendar } from '#domains/search/rules-time-expressions'
+import { createHighlightMatcher, markMatches } from '#domains/search/view'
 
 function read(typed: string): Query {
   const query = parseSearchQuery(typed)

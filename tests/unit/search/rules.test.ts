@@ -4,7 +4,7 @@ import {
   findRecurringTopics,
   isSameTopic,
   similarityKeywordsOf,
-} from '#lib/search/rules-title-similarity'
+} from '#domains/search/rules-title-similarity'
 
 it('searches for the keywords in lower case, without punctuation', () => {
   expect(similarityKeywordsOf('How do we TEST our micro-services?')).toBe('test micro services')

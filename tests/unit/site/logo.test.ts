@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkPicture, maxPictureBytes, pictureTypeOf } from '#lib/site/pictures/rules'
+import { checkPicture, maxPictureBytes, pictureTypeOf } from '#domains/site/pictures/rules'
 
 const bytes = (...values: (number | string)[]) =>
   Uint8Array.from(values.flatMap((value) => (typeof value === 'string' ? [...Buffer.from(value)] : [value])))

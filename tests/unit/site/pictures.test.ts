@@ -1,8 +1,8 @@
 import sharp, { type Sharp } from 'sharp'
 import { expect, it } from 'vitest'
-import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#lib/site/pictures/queries'
-import { pictureTypeOf, srcsetOf } from '#lib/site/pictures/rules'
-import type { NewPicture } from '#lib/site/pictures/store'
+import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#domains/site/pictures/queries'
+import { pictureTypeOf, srcsetOf } from '#domains/site/pictures/rules'
+import type { NewPicture } from '#domains/site/pictures/store'
 import { promptly } from '#tests/support/text/fuzz'
 
 const canvas = (width: number, height: number, background = '#a06050') =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { siteSettings } from '#domains/site/schema'
 import { parse } from '#lib/http/handler/parse-with-schema'
-import { siteSettings } from '#lib/site/schema'
 
 const form = { revision: '0', name: ' Tea Chat ', timeZone: 'Europe/Berlin', votesEach: '4', ladder: '5, 3:30' }
 

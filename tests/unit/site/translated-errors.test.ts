@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { toMailFailure } from '#domains/mail/rules-delivery-failures'
+import { translateMailError } from '#domains/mail/stored-errors'
 import { testLanguage } from '#lib/language'
-import { toMailFailure } from '#lib/mail/rules-delivery-failures'
-import { translateMailError } from '#lib/mail/stored-errors'
 import { linkToken } from '#lib/text'
 import { inLanguage } from '#lib/translation/catalogs'
 

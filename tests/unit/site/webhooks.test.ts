@@ -6,9 +6,9 @@ import {
   describeDeliveryError,
   retryAfterDate,
   webhookBody,
-} from '#lib/site/webhooks/rules'
-import { webhookBody as form } from '#lib/site/webhooks/schema'
-import { truncateWebhookUrl } from '#lib/site/webhooks/view'
+} from '#domains/site/webhooks/rules'
+import { webhookBody as form } from '#domains/site/webhooks/schema'
+import { truncateWebhookUrl } from '#domains/site/webhooks/view'
 
 it('has the sentence where Slack and Discord look for it', () => {
   const body = JSON.parse(webhookBody('event.published', '2026-12-01T10:00:00Z', { a: 1 }, '<!everyone> Q&A @everyone'))

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { notesBody } from '#domains/notes/schema'
+import { returnPath, signInCodeBody } from '#domains/people/person/schema'
+import { reportAnswer } from '#domains/people/schema-conduct-reports'
+import { siteSettings } from '#domains/site/schema'
 import { parse } from '#lib/http/handler/parse-with-schema'
-import { notesBody } from '#lib/notes/schema'
-import { returnPath, signInCodeBody } from '#lib/people/person/schema'
-import { reportAnswer } from '#lib/people/schema-conduct-reports'
-import { siteSettings } from '#lib/site/schema'
 import { emailAddress, label, optional, prose, revisionNumber, webAddress } from '#lib/text'
 
 const name = label(() => 'Your name', 60)

@@ -4,10 +4,10 @@ import { InvalidEmailLinkPage } from '#components/layout/invalid-email-link-page
 import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
+import { getAddressChangePageData } from '#domains/people/account/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getAddressChangePageData } from '#lib/people/account/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Change your email address') })

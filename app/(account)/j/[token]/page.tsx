@@ -9,13 +9,13 @@ import { RefreshAtStartAndEnd } from '#components/events/refresh-at-start-and-en
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { getMeetingLinkPageData } from '#lib/events/meeting-links/meeting-links'
-import { joinLabelOf } from '#lib/events/meeting-links/view'
-import { getEvent } from '#lib/events/pages/queries'
+import { getMeetingLinkPageData } from '#domains/events/meeting-links/meeting-links'
+import { joinLabelOf } from '#domains/events/meeting-links/view'
+import { getEvent } from '#domains/events/pages/queries'
+import { getIsOutsider } from '#domains/site/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getIsOutsider } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Join online') })

@@ -9,11 +9,11 @@ import { Notice } from '#components/ui/notice.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { getOfferConfirmationPageData } from '#domains/people/offers/queries'
+import { offerFormFor } from '#domains/people/offers/view-forms'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getOfferConfirmationPageData } from '#lib/people/offers/queries'
-import { offerFormFor } from '#lib/people/offers/view-forms'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Your offer') })

@@ -4,9 +4,9 @@ import { redirect } from 'next/navigation'
 import { forgetCurrentBrowser } from '#app/forget-current-browser'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { deleteOwnAccount } from '#domains/privacy/commands'
+import { forgetMeBody } from '#domains/privacy/schema'
 import { paths } from '#lib/paths'
-import { deleteOwnAccount } from '#lib/privacy/commands'
-import { forgetMeBody } from '#lib/privacy/schema'
 
 export async function deleteMe(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, forgetMeBody, {

@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
+import { getUnsubscribePageData } from '#domains/people/subscriptions/queries'
+import { currentSite } from '#domains/site/cached-settings'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
-import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Unsubscribe') })

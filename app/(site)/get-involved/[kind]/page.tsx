@@ -7,12 +7,12 @@ import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-t
 import { ConfirmOfferByEmailNotice, OfferReceivedNotice } from '#components/people/offers/offer-submitted-notices.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { isOfferKind, isTalkRequestForm, offerFormFor } from '#domains/people/offers/view-forms'
+import { currentSite } from '#domains/site/cached-settings'
+import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
 import { currentActor, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { isOfferKind, isTalkRequestForm, offerFormFor } from '#lib/people/offers/view-forms'
-import { currentSite } from '#lib/site/cached-settings'
-import { isMembersOnly } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/get-involved/[kind]'>

@@ -1,6 +1,6 @@
-import { readBoard } from '#lib/board/api'
-import { clearGuestCookie, readClaim } from '#lib/board/context/guest-cookie'
-import { getBoard, getGuestNameToMerge } from '#lib/board/queries'
+import { readBoard } from '#domains/board/api'
+import { clearGuestCookie, readClaim } from '#domains/board/context/guest-cookie'
+import { getBoard, getGuestNameToMerge } from '#domains/board/queries'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 

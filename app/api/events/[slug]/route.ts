@@ -1,7 +1,7 @@
-import { readEvent } from '#lib/events/pages/api'
-import { getEvent } from '#lib/events/pages/queries'
-import { noSuchEvent } from '#lib/events/rules'
-import { toPublicEvent } from '#lib/events/view'
+import { readEvent } from '#domains/events/pages/api'
+import { getEvent } from '#domains/events/pages/queries'
+import { noSuchEvent } from '#domains/events/rules'
+import { toPublicEvent } from '#domains/events/view'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { ok } from '#lib/result'
 

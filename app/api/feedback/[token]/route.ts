@@ -1,6 +1,6 @@
-import { giveFeedback } from '#lib/events/pages/api'
+import { giveFeedback } from '#domains/events/pages/api'
+import { submitFeedback } from '#domains/notes/feedback/feedback'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { submitFeedback } from '#lib/notes/feedback/feedback'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

@@ -1,8 +1,8 @@
-import { chooseFutureEvents } from '#lib/events/regulars/api'
-import { acceptFutureEventsOption } from '#lib/events/regulars/future-events'
+import { chooseFutureEvents } from '#domains/events/regulars/api'
+import { acceptFutureEventsOption } from '#domains/events/regulars/future-events'
+import { returnPath } from '#domains/people/person/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { returnPath } from '#lib/people/person/schema'
 import { ok } from '#lib/result'
 
 const pageAfter = (next: string | undefined, chose: string) =>

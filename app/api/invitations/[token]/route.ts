@@ -1,5 +1,5 @@
-import { answerInvitation } from '#lib/events/invitations/api'
-import { invitationCookiesFor, rsvpByInvitation } from '#lib/events/rsvp/invitation'
+import { answerInvitation } from '#domains/events/invitations/api'
+import { invitationCookiesFor, rsvpByInvitation } from '#domains/events/rsvp/invitation'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 import { paths } from '#lib/paths'

@@ -1,9 +1,9 @@
-import { joinMeeting } from '#lib/events/meeting-links/api'
-import { checkInByMeetingLink } from '#lib/events/meeting-links/meeting-links'
-import { remembersGuestOfLink } from '#lib/events/rsvp/remembered-seat'
+import { joinMeeting } from '#domains/events/meeting-links/api'
+import { checkInByMeetingLink } from '#domains/events/meeting-links/meeting-links'
+import { remembersGuestOfLink } from '#domains/events/rsvp/remembered-seat'
+import { forgetBrowser } from '#domains/people/forget-browser'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { forgetBrowser } from '#lib/people/forget-browser'
 import { ok } from '#lib/result'
 
 /** Records that a guest came, and redirects to the call. */

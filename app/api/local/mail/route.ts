@@ -1,7 +1,7 @@
+import { readLocalMail } from '#domains/mail/api'
+import { getLocalMail } from '#domains/mail/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { requireLocalRequest } from '#lib/http/require-local-request'
-import { readLocalMail } from '#lib/mail/api'
-import { getLocalMail } from '#lib/mail/queries'
 
 /** The emails that the site would have sent, newest first. Only in local mode. */
 export const GET = handle(readLocalMail, async ({ query }) => {

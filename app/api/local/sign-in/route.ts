@@ -1,9 +1,9 @@
+import { signInHere } from '#domains/people/api'
+import { signInLocally } from '#domains/people/commands'
 import { sessionCookie } from '#lib/auth/session'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { signInHere } from '#lib/people/api'
-import { signInLocally } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
 /** Signs in as a sample person, in local mode only. */

@@ -1,6 +1,6 @@
+import { confirmNotesLink } from '#domains/notes/emails/api'
+import { confirmNotesRequest } from '#domains/notes/emails/email-requests'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { confirmNotesLink } from '#lib/notes/emails/api'
-import { confirmNotesRequest } from '#lib/notes/emails/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

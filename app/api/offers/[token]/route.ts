@@ -1,7 +1,7 @@
+import { confirmOfferLink } from '#domains/people/api'
+import { confirmOffer } from '#domains/people/offers/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { confirmOfferLink } from '#lib/people/api'
-import { confirmOffer } from '#lib/people/offers/commands'
 import { ok } from '#lib/result'
 
 export const POST = handleForm(

@@ -1,8 +1,8 @@
-import { createEvent } from '#lib/events/edit/api'
-import * as commands from '#lib/events/edit/commands'
+import { createEvent } from '#domains/events/edit/api'
+import * as commands from '#domains/events/edit/commands'
+import { getSite } from '#domains/site/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { getSite } from '#lib/site/queries'
 
 /** Creates an event as a draft. */
 export const POST = handle(createEvent, ({ actor, body: { copyOf, ...event } }) =>

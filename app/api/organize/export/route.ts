@@ -1,5 +1,5 @@
-import { exportCommunity } from '#lib/export/api'
-import { exportAsZip } from '#lib/export/community/commands'
+import { exportCommunity } from '#domains/export/api'
+import { exportAsZip } from '#domains/export/community/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
 

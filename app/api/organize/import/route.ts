@@ -1,12 +1,12 @@
 import { finished } from 'node:stream'
+import { runImport } from '#domains/import/run/api'
+import { importFile } from '#domains/import/run/commands'
+import { type Progress, progressType } from '#domains/import/view'
 import { isOrganizer } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { streamProgressResponse } from '#lib/http/handler/progress-stream'
 import { requireRequestContext } from '#lib/http/request-context'
 import { runActionAs } from '#lib/http/run-server-action'
-import { runImport } from '#lib/import/run/api'
-import { importFile } from '#lib/import/run/commands'
-import { type Progress, progressType } from '#lib/import/view'
 
 /** Imports files or a pasted list, or previews the import. */
 export const POST = handle(runImport, ({ actor, request, body: { text = '', file, fileName = '', ...options } }) => {

@@ -1,5 +1,5 @@
+import { readResource } from '#domains/resources/api'
+import { getResourceById } from '#domains/resources/queries-library'
 import { handle } from '#lib/http/handler/handle-json-route'
-import { readResource } from '#lib/resources/api'
-import { getResourceById } from '#lib/resources/queries-library'
 
 export const GET = handle(readResource, ({ actor, params }) => getResourceById(actor, params.resourceId))

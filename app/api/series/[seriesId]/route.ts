@@ -1,6 +1,6 @@
-import { editSeries, readSeries } from '#lib/events/pages/api'
-import * as commands from '#lib/events/series/commands'
-import { getEditableSeries } from '#lib/events/series/queries'
+import { editSeries, readSeries } from '#domains/events/pages/api'
+import * as commands from '#domains/events/series/commands'
+import { getEditableSeries } from '#domains/events/series/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,5 +1,5 @@
-import { previewSeries } from '#lib/events/pages/api'
-import { previewSeriesEdit } from '#lib/events/series/queries'
+import { previewSeries } from '#domains/events/pages/api'
+import { previewSeriesEdit } from '#domains/events/series/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,11 +1,11 @@
+import { acceptModeratorInvitations } from '#domains/events/roles/moderators'
+import { signInWithLink } from '#domains/people/api'
+import { signInByLink } from '#domains/people/commands'
 import { sessionCookie } from '#lib/auth/session'
 import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
-import { acceptModeratorInvitations } from '#lib/events/roles/moderators'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { bodyKind } from '#lib/http/handler/read-request-body'
 import { paths } from '#lib/paths'
-import { signInWithLink } from '#lib/people/api'
-import { signInByLink } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
 export const POST = handleForm(

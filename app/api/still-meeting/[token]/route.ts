@@ -1,5 +1,5 @@
-import { answerQuietSeries } from '#lib/events/breaks/api'
-import { answerStillMeetingByLink } from '#lib/events/breaks/still-meeting-link'
+import { answerQuietSeries } from '#domains/events/breaks/api'
+import { answerStillMeetingByLink } from '#domains/events/breaks/still-meeting-link'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'

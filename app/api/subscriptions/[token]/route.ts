@@ -1,7 +1,7 @@
+import { answerSubscription } from '#domains/people/api'
+import { applySubscriptionLinkAction } from '#domains/people/subscriptions/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { answerSubscription } from '#lib/people/api'
-import { applySubscriptionLinkAction } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
 const subscriptionPagePath = (token: string, action: string | undefined) =>

@@ -1,5 +1,5 @@
-import { undoSeries } from '#lib/events/regulars/api'
-import { undoSeriesBooking } from '#lib/events/rsvp/undo-series-booking'
+import { undoSeries } from '#domains/events/regulars/api'
+import { undoSeriesBooking } from '#domains/events/rsvp/undo-series-booking'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'

@@ -1,7 +1,7 @@
+import { showUnsubscribe, unsubscribeAtOnce } from '#domains/people/api'
+import { unsubscribe } from '#domains/people/subscriptions/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { paths } from '#lib/paths'
-import { showUnsubscribe, unsubscribeAtOnce } from '#lib/people/api'
-import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
 /** One-click unsubscribe for email programs (RFC 8058): one request, without cookies or redirects. */

@@ -1,5 +1,5 @@
+import { getPersonalCalendarFeed } from '#domains/events/calendar/feeds'
 import { visitor } from '#lib/auth/actor'
-import { getPersonalCalendarFeed } from '#lib/events/calendar/feeds'
 import { feedResponse } from '#lib/http/feed-response'
 
 type Context = { params: Promise<{ token: string }> }

@@ -1,5 +1,5 @@
-import { getGeneratedCover } from '#lib/events/pictures/queries'
-import { parseCoverFileName } from '#lib/events/pictures/view'
+import { getGeneratedCover } from '#domains/events/pictures/queries'
+import { parseCoverFileName } from '#domains/events/pictures/view'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
+import type { AnnouncementState } from '#domains/events/invitations/queries'
 import { env } from '#lib/env'
-import type { AnnouncementState } from '#lib/events/invitations/queries'
 import { t } from '#lib/translation/t'
 
 type Props = { announcement: AnnouncementState; timeZone: string }

@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { startLinkCheck, stopLinkCheck } from '#domains/resources/link-check/link-check'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/link-check'
 
 export async function switchCheck(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ to: z.string().default('') }), {

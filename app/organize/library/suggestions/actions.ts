@@ -4,12 +4,12 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { addLinkOfNotes } from '#domains/notes/links-for-library'
+import { dismissSuggestedUrl } from '#domains/resources/commands-resources'
+import { folderDecision, urlBody } from '#domains/resources/library/schema'
+import { approveSuggestion, decideSuggestionFolder } from '#domains/resources/suggestions/suggestions'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { addLinkOfNotes } from '#lib/notes/links-for-library'
 import { paths } from '#lib/paths'
-import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
-import { folderDecision, urlBody } from '#lib/resources/library/schema'
-import { approveSuggestion, decideSuggestionFolder } from '#lib/resources/suggestions/suggestions'
 
 /** Adds a member's suggestion to the library. */
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {

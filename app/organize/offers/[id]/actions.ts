@@ -5,17 +5,15 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import type { Actor } from '#lib/auth/actor'
-import { addWithRowOfTalk } from '#lib/events/roles/commands-with'
-import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
-import { paths } from '#lib/paths'
+import { addWithRowOfTalk } from '#domains/events/roles/commands-with'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
 import {
   addOfferNote,
   deleteOfferNote,
   emailTalkMatchToBothSides,
   publishTalkTopic,
   replyToOfferByEmail,
-} from '#lib/people/offers/commands-manage-offers'
+} from '#domains/people/offers/commands-manage-offers'
 import {
   offerAnswer,
   offerChange,
@@ -24,7 +22,9 @@ import {
   offerPair,
   offerPlan,
   offerTopic,
-} from '#lib/people/offers/schema'
+} from '#domains/people/offers/schema'
+import type { Actor } from '#lib/auth/actor'
+import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 import { id } from '#lib/text'
 

@@ -2,9 +2,9 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
+import { addPerson } from '#domains/import/people/commands-add-person'
+import { newPersonBody } from '#domains/import/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { addPerson } from '#lib/import/people/commands-add-person'
-import { newPersonBody } from '#lib/import/schema'
 import { paths } from '#lib/paths'
 
 /** Adds a subscriber at once or, if `consent` is "ask", asks the person to confirm first. */

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import type { SeriesState } from '#components/events/series/series-form-values.ts'
 import { formValues } from '#components/organize/form-state.ts'
-import { previewOrCreateSeries, readEventForm } from '#lib/events/edit/submit'
+import { previewOrCreateSeries, readEventForm } from '#domains/events/edit/submit'
 import { paths } from '#lib/paths'
 
 /** Previews the dates of a new series. Creates it with its first events once the organizer has seen them. */

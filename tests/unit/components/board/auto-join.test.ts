@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createBoardAutoJoiner } from '#components/board/live/auto-join.ts'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, noon } from '#tests/unit/board/boards'
 
 const unreachable: Outcome = { ok: false, refusal: { code: 'unreachable', message: 'Not now.' } }

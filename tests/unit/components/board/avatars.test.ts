@@ -7,8 +7,8 @@ import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.t
 import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
-import type { Board } from '#lib/board/model/state'
-import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
+import type { Board } from '#domains/board/model/state'
+import { disambiguateGuestName } from '#domains/board/view/duplicate-names'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 

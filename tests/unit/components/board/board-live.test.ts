@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { createBoardLive } from '#components/board/live/live-board.ts'
-import { applyEvents, decide } from '#lib/board/decide/decide'
-import { type Board, findParticipantByPersonId, type Id } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { applyEvents, decide } from '#domains/board/decide/decide'
+import { type Board, findParticipantByPersonId, type Id } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,

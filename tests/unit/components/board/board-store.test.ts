@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
-import type { Board } from '#lib/board/model/state'
-import { diffViews } from '#lib/board/view/patch'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { diffViews } from '#domains/board/view/patch'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const member = { member: { id: 'person-bo', name: 'Bo' }, moderator: false, going: false }

@@ -4,7 +4,7 @@ import { parseTimerLength } from '#components/board/dialogs/phase-timer-form.tsx
 import { votingProgressOf } from '#components/board/live/people.ts'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { viewBoard } from '#lib/board/view/view'
+import { viewBoard } from '#domains/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

@@ -6,7 +6,7 @@ import {
   type SendResult,
 } from '#components/board/live/command-outbox.ts'
 import { lateTakeawayCommandOf } from '#components/board/live/late-takeaway.ts'
-import type { BoardCommand } from '#lib/board/model/schema'
+import type { BoardCommand } from '#domains/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
 const saved = (version: number): SendResult => ({ kind: 'saved', version })

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
-import type { BoardCommand } from '#lib/board/model/schema'
+import type { BoardCommand } from '#domains/board/model/schema'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

@@ -3,7 +3,7 @@ import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { createShortcutHandler } from '#components/board/shortcuts/handle-shortcut.ts'
 import type { ShortcutContext } from '#components/board/shortcuts/shortcut-effects.ts'
 import { setShortcutsEnabled, shortcuts } from '#components/board/shortcuts/shortcut-keys.ts'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { storeOf } from './stores.ts'
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

@@ -1,9 +1,9 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
-import type { Settings } from '#lib/board/model/state'
+import type { Settings } from '#domains/board/model/state'
+import { returnPath } from '#domains/people/person/schema'
 import { paths } from '#lib/paths'
-import { returnPath } from '#lib/people/person/schema'
 import { aBoard, act, by, discussingTea, noon } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 

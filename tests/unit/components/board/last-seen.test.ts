@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createDisconnectionTracker } from '#components/board/live/changes-while-away.ts'
 import { createLastSeenBoardStore } from '#components/board/live/last-seen-board.ts'
-import { viewBoard } from '#lib/board/view/view'
+import { viewBoard } from '#domains/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
 const shown = (board: Parameters<typeof viewBoard>[0]) => viewBoard(board, 'participant')

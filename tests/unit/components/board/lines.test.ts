@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { NoteSheet } from '#components/board/topics/note-sheet.tsx'
 import { readActionOwnerAndDueDate } from '#components/board/topics/read-action-owner-and-due.ts'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createBoardLive } from '#components/board/live/live-board.ts'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
-import { viewBoard } from '#lib/board/view/view'
+import { viewBoard } from '#domains/board/view/view'
 import { act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 it('keeps a newer view when the answer about who is here comes late', async () => {

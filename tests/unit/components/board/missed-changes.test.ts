@@ -5,9 +5,9 @@ import {
   summarizeMissedChanges,
 } from '#components/board/live/changes-while-away.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { lastUndoableAction } from '#lib/board/evolve/undo'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import { lastUndoableAction } from '#domains/board/evolve/undo'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]

@@ -2,7 +2,7 @@ import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { aBoard, act, site } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 

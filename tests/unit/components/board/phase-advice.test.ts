@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { JoinForm } from '#components/board/seat/join-form.tsx'
 import { ChoosingHead } from '#components/board/topics/choosing-head.tsx'
 import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 

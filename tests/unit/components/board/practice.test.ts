@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
-import type { BoardCommand } from '#lib/board/model/schema'
-import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
-import { newPracticeBoard } from '#lib/board/view/practice-board-simulation'
-import type { BoardView } from '#lib/board/view/view'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { applyPatch, type ViewPatch } from '#domains/board/view/patch'
+import { newPracticeBoard } from '#domains/board/view/practice-board-simulation'
+import type { BoardView } from '#domains/board/view/view'
+import { defaultBoard } from '#domains/site/schema-board-defaults'
 import { newId } from '#lib/ids'
-import { defaultBoard } from '#lib/site/schema-board-defaults'
 
 beforeEach(() => vi.useFakeTimers({ now: Date.UTC(2026, 3, 1, 12) }))
 afterEach(() => vi.useRealTimers())

@@ -3,7 +3,7 @@ import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import { AnonymousCheckbox } from '#components/board/topics/topic-option-fields.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board } from '#domains/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

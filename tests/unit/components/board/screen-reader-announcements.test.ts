@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { announcementIntervalMs, createScreenReaderAnnouncer } from '#components/board/live/screen-reader-announcer.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const told = (before: Board, after: Board) =>

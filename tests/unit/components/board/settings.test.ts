@@ -6,10 +6,10 @@ import {
   validateSettingsForm,
 } from '#components/board/dialogs/settings-form-values.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { boardCommand } from '#lib/board/model/schema'
+import { boardCommand } from '#domains/board/model/schema'
+import { boardRules } from '#domains/site/schema-board-defaults'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
-import { boardRules } from '#lib/site/schema-board-defaults'
 import { aBoard, settings } from '#tests/unit/board/boards'
 import { shownTo } from './cards.ts'
 

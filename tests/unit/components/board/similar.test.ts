@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { PopularTopicSuggestions } from '#components/board/topics/popular-topic-suggestions.tsx'
 import { SimilarTopics } from '#components/board/topics/similar-topics.tsx'
-import type { Board, Settings } from '#lib/board/model/state'
+import type { Board, Settings } from '#domains/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

@@ -6,7 +6,7 @@ import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.t
 import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
 import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
-import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
+import type { Board, Instant, ThumbValue } from '#domains/board/model/state'
 import {
   aBoard,
   act,

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { startFirstTopic } from '#components/board/live/start-first-topic.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const opened = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })

@@ -1,6 +1,6 @@
 import { type BoardStore, createBoardStore } from '#components/board/live/store.ts'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 /** The store in a person's browser, or in a visitor's. Mo moderates. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
-import type { Board, Settings } from '#lib/board/model/state'
+import type { Board, Settings } from '#domains/board/model/state'
 import { offeredLanguages } from '#lib/language'
 import { inLanguage } from '#lib/translation/catalogs'
 import { aBoard, act, by, discussingTea, minutes, noon, seconds, withTopics } from '#tests/unit/board/boards'

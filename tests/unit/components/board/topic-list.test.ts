@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
 import { cardSizeFor, TopicList, useCardSize } from '#components/board/topics/list.tsx'
-import { viewBoard } from '#lib/board/view/view'
+import { viewBoard } from '#domains/board/view/view'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 

@@ -8,8 +8,8 @@ import {
   takeVoteBack,
   updateDoneAfterTopicsChanged,
 } from '#components/board/voting/use-voting.ts'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 /** Ana's browser. Her commands show immediately, and `sent` lists them. */

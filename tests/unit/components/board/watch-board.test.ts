@@ -3,8 +3,8 @@ import { watchBoardForAlerts } from '#components/board/call/watch-board.ts'
 import { isMeetingUnderway } from '#components/board/live/meeting-time.ts'
 import { createServerClock } from '#components/board/live/server-clock.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import type { Board } from '#lib/board/model/state'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
+import type { Board } from '#domains/board/model/state'
+import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,

@@ -5,8 +5,8 @@ import { LibraryTags, TypeShelves } from '#components/resources/library-first-pa
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ItemKindIcon } from '#components/search/item-kind-icon.tsx'
+import { type LibraryFilters, type LibraryItem, libraryKindOrder } from '#domains/resources/library/view-library'
 import { paths } from '#lib/paths'
-import { type LibraryFilters, type LibraryItem, libraryKindOrder } from '#lib/resources/library/view-library'
 
 const plain = (html: string) =>
   html

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { SearchResults } from '#components/search/search-results.tsx'
-import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kind-filter'
+import { kindFilterValueOf, withKindFilter } from '#domains/search/view-kind-filter'
 
 const paper = {
   ...{ kind: 'resource' as const, id: '0', title: '<b>Raft</b>', href: '/resources/item/raft', label: 'paper' },

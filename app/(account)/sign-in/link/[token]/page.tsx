@@ -9,10 +9,10 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { getPersonBySignInLink } from '#domains/people/queries'
 import { currentActor, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
-import { getPersonBySignInLink } from '#lib/people/queries'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Sign in') })

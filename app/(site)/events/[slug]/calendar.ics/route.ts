@@ -1,5 +1,5 @@
+import { getEventIcsFile } from '#domains/events/pages/queries'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { getEventIcsFile } from '#lib/events/pages/queries'
 import { outageResponse, plainTextResponse } from '#lib/http/feed-response'
 import { slugParams } from '#lib/slugs'
 import { t } from '#lib/translation/t'

@@ -1,11 +1,11 @@
 import { isForLinkedInPost, linkPreviewResponse } from '#app/link-preview-response'
 import { eventPreviewContent } from '#components/events/link-preview-content.ts'
+import { getEvent } from '#domains/events/pages/queries'
+import { isPast } from '#domains/events/view'
+import { getSite } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
-import { getEvent } from '#lib/events/pages/queries'
-import { isPast } from '#lib/events/view'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { pictureNotFound } from '#lib/images/link-preview'
-import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }

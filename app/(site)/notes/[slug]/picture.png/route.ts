@@ -1,12 +1,12 @@
 import { linkPreviewResponse } from '#app/link-preview-response'
 import { notesPreviewContent } from '#components/events/link-preview-content.ts'
+import { getEvent } from '#domains/events/pages/queries'
+import { getNotes } from '#domains/notes/queries'
+import { topicTitlesOf } from '#domains/notes/view'
+import { getSite } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
-import { getEvent } from '#lib/events/pages/queries'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { pictureNotFound } from '#lib/images/link-preview'
-import { getNotes } from '#lib/notes/queries'
-import { topicTitlesOf } from '#lib/notes/view'
-import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }

@@ -1,3 +1,17 @@
+import { acceptModeratorInvitations } from '#domains/events/roles/moderators'
+import { finishProviderSignIn } from '#domains/people/api'
+import { signInByProvider } from '#domains/people/commands'
+import { nameRequiredError } from '#domains/people/person/rules'
+import { returnPath, signInBody } from '#domains/people/person/schema'
+import {
+  checkProviderProfile,
+  cookiesNeededError,
+  type ProviderProfile,
+  provesCurrentAddress,
+  providerBadResponseError,
+  providerRefusedError,
+  providerSignInExpiredError,
+} from '#domains/people/rules-sign-in-providers'
 import {
   clearPendingSignInCookie,
   findSignInProvider,
@@ -8,7 +22,6 @@ import {
 import { sessionCookie } from '#lib/auth/session'
 import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import type { SignInProvider } from '#lib/env'
-import { acceptModeratorInvitations } from '#lib/events/roles/moderators'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { saveFormDraft } from '#lib/http/form-drafts'
 import { redirectOrJsonResponse, redirectToForm } from '#lib/http/handler/handle-form'
@@ -16,19 +29,6 @@ import { handle } from '#lib/http/handler/handle-json-route'
 import { limitProviderSignIns } from '#lib/http/rate-limits'
 import { log } from '#lib/log'
 import { paths } from '#lib/paths'
-import { finishProviderSignIn } from '#lib/people/api'
-import { signInByProvider } from '#lib/people/commands'
-import { nameRequiredError } from '#lib/people/person/rules'
-import { returnPath, signInBody } from '#lib/people/person/schema'
-import {
-  checkProviderProfile,
-  cookiesNeededError,
-  type ProviderProfile,
-  provesCurrentAddress,
-  providerBadResponseError,
-  providerRefusedError,
-  providerSignInExpiredError,
-} from '#lib/people/rules-sign-in-providers'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 

@@ -1,9 +1,9 @@
+import { startProviderSignIn } from '#domains/people/api'
+import { providerUnreachableError } from '#domains/people/rules-sign-in-providers'
 import { findSignInProvider, startOAuth } from '#lib/auth/oauth'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitProviderSignIns } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { startProviderSignIn } from '#lib/people/api'
-import { providerUnreachableError } from '#lib/people/rules-sign-in-providers'
 import { fail, ok } from '#lib/result'
 import { t } from '#lib/translation/t'
 

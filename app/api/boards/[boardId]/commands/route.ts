@@ -1,6 +1,6 @@
-import { commandBoard } from '#lib/board/api'
-import { runBoardCommand } from '#lib/board/commands'
-import { readClaim } from '#lib/board/context/guest-cookie'
+import { commandBoard } from '#domains/board/api'
+import { runBoardCommand } from '#domains/board/commands'
+import { readClaim } from '#domains/board/context/guest-cookie'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 

@@ -1,6 +1,6 @@
-import { readEarlier } from '#lib/board/api'
-import { readClaim } from '#lib/board/context/guest-cookie'
-import { getEarlierTopics } from '#lib/board/queries-carry-over'
+import { readEarlier } from '#domains/board/api'
+import { readClaim } from '#domains/board/context/guest-cookie'
+import { getEarlierTopics } from '#domains/board/queries-carry-over'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The topics left open at earlier events, limited to those that the caller may see. */

@@ -1,6 +1,6 @@
-import { readClaim } from '#lib/board/context/guest-cookie'
-import { exportBoard } from '#lib/export/api'
-import { getBoardExportFile } from '#lib/export/queries'
+import { readClaim } from '#domains/board/context/guest-cookie'
+import { exportBoard } from '#domains/export/api'
+import { getBoardExportFile } from '#domains/export/queries'
 import { downloadResponse } from '#lib/http/download-response'
 import { handle } from '#lib/http/handler/handle-json-route'
 

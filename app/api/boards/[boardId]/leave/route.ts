@@ -1,6 +1,6 @@
-import { leaveBoard } from '#lib/board/api'
+import { leaveBoard } from '#domains/board/api'
+import { forgetBrowser, forgetOneAtEvent } from '#domains/people/forget-browser'
 import { handle } from '#lib/http/handler/handle-json-route'
-import { forgetBrowser, forgetOneAtEvent } from '#lib/people/forget-browser'
 
 /** Handles “I’m someone else” on a board, and with `only` “Keep separate”. */
 export const POST = handle(leaveBoard, async ({ request, params: { boardId }, query: { only } }) => {

@@ -1,8 +1,8 @@
-import { readClaim, senderKeyOf } from '#lib/board/context/guest-cookie'
+import { readClaim, senderKeyOf } from '#domains/board/context/guest-cookie'
+import { findSimilarTopics } from '#domains/notes/topics/api-similar-topics'
+import { getSimilarTopics } from '#domains/notes/topics/queries-similar-topics'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
-import { findSimilarTopics } from '#lib/notes/topics/api-similar-topics'
-import { getSimilarTopics } from '#lib/notes/topics/queries-similar-topics'
 
 export const GET = handle(findSimilarTopics, async ({ actor, request, address, params: { boardId }, query }) => {
   const claim = await readClaim(request.headers.get('cookie'), boardId)

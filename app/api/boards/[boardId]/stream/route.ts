@@ -1,7 +1,7 @@
-import { watchBoard } from '#lib/board/api'
-import { readClaim } from '#lib/board/context/guest-cookie'
-import { openBoardStream } from '#lib/board/stream'
-import { parseStreamPosition } from '#lib/board/view/stream-position'
+import { watchBoard } from '#domains/board/api'
+import { readClaim } from '#domains/board/context/guest-cookie'
+import { openBoardStream } from '#domains/board/stream'
+import { parseStreamPosition } from '#domains/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { streamConnectionOf } from '#lib/http/direct-socket-stream'
 import { handle } from '#lib/http/handler/handle-json-route'
@@ -10,7 +10,7 @@ import { requireRequestContext } from '#lib/http/request-context'
 export const dynamic = 'force-dynamic'
 
 /**
- * Streams the board's changes as Server-Sent Events (see lib/board/live/server-sent-events.ts). With `?since=` or Last-Event-ID,
+ * Streams the board's changes as Server-Sent Events (see lib/domains/board/live/server-sent-events.ts). With `?since=` or Last-Event-ID,
  * the stream resumes after the frame with that id.
  */
 export const GET = handle(watchBoard, async ({ request, params, query, address }) => {

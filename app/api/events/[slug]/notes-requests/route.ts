@@ -1,10 +1,10 @@
+import { askForNotes } from '#domains/notes/emails/api'
+import { requestNotesAsMember, requestNotesByEmail } from '#domains/notes/emails/email-requests'
+import { checkFormAddress } from '#domains/people/person/membership'
 import { isOwnEmail } from '#lib/auth/actor'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
-import { askForNotes } from '#lib/notes/emails/api'
-import { requestNotesAsMember, requestNotesByEmail } from '#lib/notes/emails/email-requests'
 import { paths } from '#lib/paths'
-import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**

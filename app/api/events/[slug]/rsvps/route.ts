@@ -1,9 +1,9 @@
-import { askForSeat } from '#lib/events/pages/api'
-import { requestRsvp } from '#lib/events/rsvp/commands'
+import { askForSeat } from '#domains/events/pages/api'
+import { requestRsvp } from '#domains/events/rsvp/commands'
+import { checkFormAddress } from '#domains/people/person/membership'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
-import { checkFormAddress } from '#lib/people/person/membership'
 import { ok } from '#lib/result'
 
 /**

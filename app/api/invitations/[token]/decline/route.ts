@@ -1,5 +1,5 @@
-import { declineInvitation } from '#lib/events/invitations/api'
-import { setInvitationDeclined } from '#lib/events/rsvp/decline-invitation'
+import { declineInvitation } from '#domains/events/invitations/api'
+import { setInvitationDeclined } from '#domains/events/rsvp/decline-invitation'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'

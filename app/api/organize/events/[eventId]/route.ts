@@ -1,6 +1,6 @@
-import { editEvent, patchEvent, readWrittenEvent } from '#lib/events/edit/api'
-import * as commands from '#lib/events/edit/commands'
-import { getEditableEvent } from '#lib/events/edit/queries'
+import { editEvent, patchEvent, readWrittenEvent } from '#domains/events/edit/api'
+import * as commands from '#domains/events/edit/commands'
+import { getEditableEvent } from '#domains/events/edit/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,5 +1,5 @@
-import { changeSeriesCover } from '#lib/events/pictures/api'
-import { saveOrRemoveCover } from '#lib/events/pictures/commands'
+import { changeSeriesCover } from '#domains/events/pictures/api'
+import { saveOrRemoveCover } from '#domains/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

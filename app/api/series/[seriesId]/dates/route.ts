@@ -1,5 +1,5 @@
-import { changeSeriesDate } from '#lib/events/pages/api'
-import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import { changeSeriesDate } from '#domains/events/pages/api'
+import { restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -3,8 +3,8 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { checkIn } from '#lib/events/check-in/commands'
-import { checkInForm } from '#lib/events/check-in/schema'
+import { checkIn } from '#domains/events/check-in/commands'
+import { checkInForm } from '#domains/events/check-in/schema'
 import { paths } from '#lib/paths'
 
 /** Checks in the guest whose QR code was scanned, or undoes the check-in. */

@@ -2,9 +2,9 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
-import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'
-import { isActiveRsvp, type RsvpState } from '#lib/events/rules-guest-state'
+import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#domains/events/guests/commands'
+import { guestAddition, guestApproval, guestRemoval } from '#domains/events/guests/schema'
+import { isActiveRsvp, type RsvpState } from '#domains/events/rules-guest-state'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 

@@ -2,8 +2,8 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { eventReminderSwitch } from '#lib/events/reminders/schema'
+import { setReminderEnabled } from '#domains/events/reminders/commands'
+import { eventReminderSwitch } from '#domains/events/reminders/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { acceptTopicsLabel, sendTopicsLabel } from '#components/events/messages/announcement-texts.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getTopicsToAccept } from '#lib/events/invitations/queries'
-import { getTopicsMessageOffer } from '#lib/events/messages/topics-message'
+import { getTopicsToAccept } from '#domains/events/invitations/queries'
+import { getTopicsMessageOffer } from '#domains/events/messages/topics-message'
+import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { currentActor } from '#lib/http/current-request'
-import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 
 /** Links to sending an event's topics, and to accepting new ones, while each is possible. */

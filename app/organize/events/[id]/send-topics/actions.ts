@@ -2,10 +2,10 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { shownTopicsBody } from '#lib/events/invitations/schema'
-import { sendTopicsMessage } from '#lib/events/messages/topics-message'
+import { shownTopicsBody } from '#domains/events/invitations/schema'
+import { sendTopicsMessage } from '#domains/events/messages/topics-message'
+import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 
 /** Emails the previewed topics to invited people who haven't answered. */

@@ -3,12 +3,12 @@
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-form-values.ts'
+import { deleteTag, saveTag } from '#domains/resources/tags/commands'
+import { tagBody, tagDeletion } from '#domains/resources/tags/schema'
+import { getTag } from '#domains/resources/tags/tags'
 import { currentActor } from '#lib/http/current-request'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { deleteTag, saveTag } from '#lib/resources/tags/commands'
-import { tagBody, tagDeletion } from '#lib/resources/tags/schema'
-import { getTag } from '#lib/resources/tags/tags'
 
 /** Saves, renames or merges a tag, then shows its page. Before a merge, the form gets the other tag's key, and asks. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {

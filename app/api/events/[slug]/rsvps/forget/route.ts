@@ -1,10 +1,10 @@
+import { forgetInvitation } from '#domains/events/invitations/api'
+import { getEvent } from '#domains/events/pages/queries'
+import { noSuchEvent } from '#domains/events/rules'
+import { forgetBrowser } from '#domains/people/forget-browser'
 import { visitor } from '#lib/auth/actor'
-import { forgetInvitation } from '#lib/events/invitations/api'
-import { getEvent } from '#lib/events/pages/queries'
-import { noSuchEvent } from '#lib/events/rules'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { forgetBrowser } from '#lib/people/forget-browser'
 import { ok } from '#lib/result'
 
 /** Handles the “Not you?” button. */

@@ -1,5 +1,5 @@
-import { askForLink } from '#lib/events/pages/api'
-import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
+import { askForLink } from '#domains/events/pages/api'
+import { resendRsvpLink } from '#domains/events/rsvp/resend-link'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'

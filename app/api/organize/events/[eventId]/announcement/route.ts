@@ -1,9 +1,9 @@
-import { readAnnouncement, sendAnnouncement } from '#lib/events/invitations/api'
-import { announceEvent } from '#lib/events/invitations/commands'
-import { getAnnouncement } from '#lib/events/invitations/queries'
+import { readAnnouncement, sendAnnouncement } from '#domains/events/invitations/api'
+import { announceEvent } from '#domains/events/invitations/commands'
+import { getAnnouncement } from '#domains/events/invitations/queries'
+import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 import { ok } from '#lib/result'
 
 export const GET = handle(readAnnouncement, async ({ actor, params }) => {

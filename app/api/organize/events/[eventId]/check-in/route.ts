@@ -1,6 +1,6 @@
-import { checkInGuest, readDoor } from '#lib/events/check-in/api'
-import { checkIn } from '#lib/events/check-in/commands'
-import { getCheckInList } from '#lib/events/check-in/queries'
+import { checkInGuest, readDoor } from '#domains/events/check-in/api'
+import { checkIn } from '#domains/events/check-in/commands'
+import { getCheckInList } from '#domains/events/check-in/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The guest list with check-ins, for organizers and the event's moderators. */

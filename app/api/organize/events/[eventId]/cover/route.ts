@@ -1,5 +1,5 @@
-import { changeEventCover } from '#lib/events/pictures/api'
-import { saveOrRemoveCover, shuffleCover } from '#lib/events/pictures/commands'
+import { changeEventCover } from '#domains/events/pictures/api'
+import { saveOrRemoveCover, shuffleCover } from '#domains/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

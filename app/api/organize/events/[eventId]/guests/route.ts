@@ -1,6 +1,6 @@
-import { changeEventGuests, listEventGuests } from '#lib/events/edit/api'
-import { getGuestList } from '#lib/events/edit/queries'
-import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
+import { changeEventGuests, listEventGuests } from '#domains/events/edit/api'
+import { getGuestList } from '#domains/events/edit/queries'
+import { addGuest, approveGuest, removeGuest, seatGuest } from '#domains/events/guests/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,11 +1,11 @@
+import { changeNotes, readNotes } from '#domains/notes/editing/api'
+import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
+import { getNotesForEditor } from '#domains/notes/queries'
+import type { NotesAction } from '#domains/notes/schema'
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { changeNotes, readNotes } from '#lib/notes/editing/api'
-import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/editing/commands'
-import { closeBoardForNotes } from '#lib/notes/editing/commands-close-board'
-import { getNotesForEditor } from '#lib/notes/queries'
-import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
 
 /** An event's notes, published or draft. Only for people who may edit the notes. */

@@ -1,5 +1,5 @@
-import { changePlace, readPlace } from '#lib/events/venue/api'
-import { getEditablePlace, saveVenueFromApi } from '#lib/events/venue/venue'
+import { changePlace, readPlace } from '#domains/events/venue/api'
+import { getEditablePlace, saveVenueFromApi } from '#domains/events/venue/venue'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

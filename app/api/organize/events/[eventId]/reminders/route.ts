@@ -1,6 +1,6 @@
-import { changeReminders, listReminders } from '#lib/events/reminders/api'
-import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { getRemindersByEventId } from '#lib/events/reminders/queries'
+import { changeReminders, listReminders } from '#domains/events/reminders/api'
+import { setReminderEnabled } from '#domains/events/reminders/commands'
+import { getRemindersByEventId } from '#domains/events/reminders/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,5 +1,5 @@
-import { addWalkIn as operation } from '#lib/events/check-in/api'
-import { addWalkIn } from '#lib/events/check-in/commands'
+import { addWalkIn as operation } from '#domains/events/check-in/api'
+import { addWalkIn } from '#domains/events/check-in/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 

@@ -1,7 +1,7 @@
+import { changeResourceStatus } from '#domains/resources/api'
+import { mergeResource, removeResource } from '#domains/resources/commands-resources'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { changeResourceStatus } from '#lib/resources/api'
-import { mergeResource, removeResource } from '#lib/resources/commands-resources'
 
 export const POST = handle(changeResourceStatus, ({ actor, params: { resourceId }, body }) =>
   runActionAs(actor, (organizer) =>

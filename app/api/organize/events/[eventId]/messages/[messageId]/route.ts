@@ -1,9 +1,9 @@
-import { changeMessage, readMessage } from '#lib/events/messages/api'
-import { saveSendOrUnscheduleMessage } from '#lib/events/messages/commands'
-import { getMessageForApi } from '#lib/events/messages/queries-api'
+import { changeMessage, readMessage } from '#domains/events/messages/api'
+import { saveSendOrUnscheduleMessage } from '#domains/events/messages/commands'
+import { getMessageForApi } from '#domains/events/messages/queries-api'
+import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { readTopicTeaser } from '#lib/notes/highlights/queries-teaser'
 
 export const GET = handle(readMessage, ({ actor, params, query }) =>
   getMessageForApi(actor, params, query.page, readTopicTeaser),

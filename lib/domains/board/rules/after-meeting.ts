@@ -1,0 +1,90 @@
+import type { RefusalCode } from '#domains/board/model/refusals'
+import type { Id, Instant, TopicStatus } from '#domains/board/model/state'
+import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
+import type { Situation } from './rule-input-types.ts'
+import { checkNotHidden } from './timebox.ts'
+
+/** How long a meeting can be rated after its board closed, in ms. */
+export const RATING_PERIOD_MS = 7 * 86_400_000
+
+/** How long after closing people can add or change a takeaway, in ms. */
+export const CLOSING_ROUND_MS = 86_400_000
+
+/** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
+export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean {
+  return status === 'open' || status === 'parked'
+}
+
+export function countUndiscussedTopics(
+  topics: readonly { status: TopicStatus; dropped?: boolean }[],
+): Situation['leftovers'] {
+  const stayed = { carried: 0, dropped: 0 }
+  for (const topic of topics) if (isUndiscussedTopic(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
+  return stayed
+}
+
+type Closing = Pick<Situation, 'stage' | 'closedAt'>
+
+function checkBoardClosedRecently(
+  { stage, closedAt }: Closing,
+  now: Instant,
+  ms: number,
+  late: RefusalCode,
+): RefusalCode | null {
+  if (stage !== 'closed') return 'not-closed'
+  // A canceled meeting's board is shown as `closed` without a closing time. Such a board refuses the command.
+  if (closedAt === null) return 'board-closed'
+  return now - closedAt > ms ? late : null
+}
+
+export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | null {
+  return checkBoardClosedRecently(board, now, RATING_PERIOD_MS, 'rating-over')
+}
+
+export function checkClosingRoundOpen(board: Closing, now: Instant): RefusalCode | null {
+  return checkBoardClosedRecently(board, now, CLOSING_ROUND_MS, 'closing-round-over')
+}
+
+export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
+  const { me, shown } = situation
+  const refused = checkClosingRoundOpen(situation, now)
+  if (refused || !me) return refused
+  if (me.takeaway) return checkChangeOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
+  return checkRoomForLine(situation)
+}
+
+export function checkAddTopicTakeaway(situation: Situation, topicId: Id, now: Instant): RefusalCode | null {
+  const refused = checkClosingRoundOpen(situation, now)
+  if (refused) return refused
+
+  const topic = situation.topic(topicId)
+  if (!topic) return 'no-such-topic'
+  if (topic.status !== 'discussed') return 'not-discussed'
+
+  return checkNotHidden(topic) ?? checkRoomForLine(situation)
+}
+
+function checkRoomForLine({ me, shown }: Situation): RefusalCode | null {
+  return me && me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
+}
+
+/** Refuses to change or remove a takeaway that a moderator has hidden. Otherwise its author could post it anew. */
+export function checkChangeOwnTakeaway({ me, line }: Situation): RefusalCode | null {
+  if (!me?.takeaway) return 'no-such-line'
+  return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null
+}
+
+/** Why a topic, or all of them if `topicId` is null, may not be dropped or carried over; otherwise null. */
+export function checkDropOrCarryOverTopic(
+  { stage, leftovers: stayed, topic }: Situation,
+  drop: boolean,
+  topicId: Id | null,
+): RefusalCode | null {
+  if (stage !== 'closed') return 'not-closed'
+  const already = drop ? 'dropped-already' : 'carried-already'
+  if (topicId === null) return (drop ? stayed.carried : stayed.dropped) > 0 ? null : already
+  const one = topic(topicId)
+  if (!one) return 'no-such-topic'
+  if (!isUndiscussedTopic(one)) return 'did-not-stay'
+  return one.dropped === drop ? already : null
+}

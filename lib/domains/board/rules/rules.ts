@@ -1,0 +1,367 @@
+import { type RefusalCode, refuse } from '#domains/board/model/refusals'
+import type { BoardCommand } from '#domains/board/model/schema'
+import type { Hideable, Id, Instant } from '#domains/board/model/state'
+import { fail, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import {
+  checkAddTopicTakeaway,
+  checkChangeOwnTakeaway,
+  checkDropOrCarryOverTopic,
+  checkRateMeeting,
+  checkSetTakeaway,
+  isUndiscussedTopic,
+} from './after-meeting.ts'
+import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
+import {
+  checkCallOnSpeaker,
+  checkMakeModerator,
+  checkRaiseOrLowerHand,
+  checkRemoveParticipant,
+  checkRevokeModeratorRole,
+} from './people.ts'
+import type { Situation } from './rule-input-types.ts'
+import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
+import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
+import {
+  checkMerge,
+  checkParkTopic,
+  checkTopicOpen,
+  checkUnmerge,
+  checkUnparkTopic,
+  checkUnvote,
+  checkVote,
+} from './votes.ts'
+
+type CommandType = BoardCommand['type']
+
+/** Who may send a command, and when. */
+type Access = {
+  /** Who may send the command. `table` means moderators and, in a split room, also the people at that table. */
+  by: 'participants' | 'table' | 'moderators'
+  /** The command is recorded in the moderator log, and can be undone. */
+  logged?: true
+  /** The command also works on a closed board. */
+  closed?: true
+  /** Moderators may send the command at any time, even without joining the board. */
+  anytime?: true
+}
+
+/**
+ * The access rule of each command. Calling on a speaker (`call-on`) is not logged: it is so frequent that it would
+ * always be the action that Undo reverts. `undo` works on a closed board, since closing can be undone.
+ */
+const ACCESS = {
+  propose: { by: 'participants' },
+  'carry-in': { by: 'participants' },
+  'edit-topic': { by: 'participants' },
+  'withdraw-topic': { by: 'participants' },
+  'remove-topic': { by: 'moderators', logged: true },
+  'offer-intro': { by: 'participants' },
+  'withdraw-intro': { by: 'participants' },
+  'park-topic': { by: 'moderators', logged: true },
+  'unpark-topic': { by: 'moderators', logged: true },
+  'move-topic': { by: 'moderators', logged: true },
+  'merge-topics': { by: 'moderators', logged: true },
+  'unmerge-topic': { by: 'moderators', logged: true },
+  'drop-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
+  'carry-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
+  rate: { by: 'participants', closed: true },
+  'set-takeaway': { by: 'participants', closed: true },
+  'remove-takeaway': { by: 'participants', closed: true },
+  'add-topic-takeaway': { by: 'participants', closed: true },
+  'change-name': { by: 'participants', closed: true },
+
+  vote: { by: 'participants' },
+  unvote: { by: 'participants' },
+  'set-done': { by: 'participants' },
+  'fresh-ballots': { by: 'moderators', logged: true },
+  'set-paper-voters': { by: 'moderators', logged: true },
+  'set-paper-votes': { by: 'moderators', logged: true },
+
+  'set-phase': { by: 'moderators', logged: true },
+  reopen: { by: 'moderators', logged: true, closed: true, anytime: true },
+  'start-clock': { by: 'moderators', logged: true },
+  'stop-clock': { by: 'moderators', logged: true },
+  'change-settings': { by: 'moderators', logged: true },
+  'lock-board': { by: 'moderators', logged: true },
+  'unlock-board': { by: 'moderators', logged: true },
+  'take-over': { by: 'participants', logged: true },
+  'renew-code': { by: 'moderators', logged: true },
+  undo: { by: 'table', closed: true },
+
+  'set-tables': { by: 'moderators', logged: true },
+  'name-table': { by: 'moderators', logged: true },
+  sit: { by: 'participants' },
+  'start-topic': { by: 'table', logged: true },
+  'pause-timebox': { by: 'table', logged: true },
+  'resume-timebox': { by: 'table', logged: true },
+  'extend-timebox': { by: 'table', logged: true },
+  'end-timebox': { by: 'table', logged: true },
+  'continue-topic': { by: 'table', logged: true },
+  'finish-topic': { by: 'table', logged: true },
+  'next-topic': { by: 'table', logged: true },
+  'hold-outcome': { by: 'table', logged: true },
+  thumb: { by: 'participants' },
+  'raise-hand': { by: 'participants' },
+  'lower-hand': { by: 'participants' },
+  'call-on': { by: 'table' },
+
+  'add-line': { by: 'participants' },
+  'edit-line': { by: 'participants' },
+  'remove-line': { by: 'participants' },
+
+  'remove-participant': { by: 'moderators', logged: true },
+  'readmit-participant': { by: 'moderators', logged: true },
+  'make-moderator': { by: 'moderators', logged: true },
+  'end-moderator': { by: 'moderators', logged: true },
+  hide: { by: 'moderators', logged: true, anytime: true },
+  restore: { by: 'moderators', logged: true, anytime: true },
+} as const satisfies Record<CommandType, Access>
+
+export const accessTo = (type: CommandType): Access => ACCESS[type]
+
+export type LoggedCommand = Extract<
+  BoardCommand,
+  { type: { [T in CommandType]: (typeof ACCESS)[T] extends { logged: true } ? T : never }[CommandType] }
+>
+
+export function isRecordedInModeratorLog(command: BoardCommand): command is LoggedCommand {
+  return accessTo(command.type).logged === true
+}
+
+/** Whether moderators may send this command at any time, also without joining the board. */
+export function isAllowedAnytime(type: CommandType): boolean {
+  return accessTo(type).anytime === true
+}
+
+/** Why this command is refused now, or null. Server and browser use the same function. `now` is the server's time. */
+export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
+  const code = checkAccess(situation, command.type) ?? checkCommandRule(situation, command, now)
+  if (code === 'topic-elsewhere' && command.type === 'start-topic')
+    return fail(
+      'conflict',
+      code,
+      t('Table {table} is already discussing the topic you chose.', {
+        table: findTableDiscussingTopic(situation, command.topicId),
+      }),
+    )
+  return code === null ? null : refuse(code)
+}
+
+function checkAccess(situation: Situation, type: CommandType): RefusalCode | null {
+  const { by, closed, anytime } = accessTo(type)
+  if (anytime && situation.moderator) return null
+  if (situation.stage === 'closed' && !closed) return 'board-closed'
+  if (!situation.me) return 'not-admitted'
+  const { moderator, removed } = situation.me
+  // A moderator who was removed from the board can still send moderator commands.
+  if (moderator && by !== 'participants') return null
+  if (removed) return 'removed-from-board'
+  if (by === 'table') return checkControlsTable(situation, situation.me.table ?? 1)
+  return by === 'moderators' ? 'not-moderator' : null
+}
+
+function checkCommandRule(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
+  if ('timeboxId' in command) return checkTimeboxCommand(situation, command, now)
+  switch (command.type) {
+    case 'propose':
+    case 'carry-in':
+      return checkPropose(situation)
+    case 'edit-topic':
+      return checkEditTopic(situation, command.topicId)
+    case 'withdraw-topic':
+      return checkOwnUndiscussedTopic(situation, command.topicId)
+    case 'remove-topic':
+      return checkRemoveTopic(situation, command.topicId)
+    case 'offer-intro':
+      return checkOfferToIntroduce(situation, command.topicId)
+    case 'withdraw-intro':
+      return checkWithdrawOfferToIntroduce(situation, command.topicId)
+    case 'park-topic':
+      return checkParkTopic(situation, command.topicId)
+    case 'unpark-topic':
+      return checkUnparkTopic(situation, command.topicId)
+    case 'move-topic':
+      return (
+        checkTopicOpen(situation, command.topicId) ??
+        (command.beforeId ? checkTopicOpen(situation, command.beforeId) : null)
+      )
+    case 'merge-topics':
+      return checkMerge(situation, command.topicId, command.intoId)
+    case 'unmerge-topic':
+      return checkUnmerge(situation, command.topicId)
+    case 'drop-topic':
+    case 'carry-topic':
+      return checkDropOrCarryOverTopic(situation, command.type === 'drop-topic', command.topicId)
+    case 'rate':
+      return checkRateMeeting(situation, now)
+    case 'set-takeaway':
+      return checkSetTakeaway(situation, now)
+    case 'remove-takeaway':
+      return checkChangeOwnTakeaway(situation)
+    case 'add-topic-takeaway':
+      return checkAddTopicTakeaway(situation, command.topicId, now)
+    case 'change-name':
+      return situation.me?.guest || situation.me?.hasBoardName ? null : 'guests-only'
+
+    case 'vote':
+      return checkVote(situation, command.topicId)
+    case 'unvote':
+      return checkUnvote(situation, command.topicId)
+    case 'set-done':
+    case 'set-paper-voters':
+      return situation.voting ? null : 'not-voting'
+    case 'set-paper-votes':
+      return situation.voting ? checkTopicOpen(situation, command.topicId) : 'not-voting'
+
+    case 'set-phase':
+      return checkSetPhase(situation, command)
+    case 'reopen':
+      if (situation.me?.deputy) return 'not-for-deputies'
+      return situation.stage === 'closed' ? null : 'not-closed'
+    case 'start-clock':
+      return situation.phase === 'collecting' || situation.phase === 'voting' ? null : 'not-choosing'
+    case 'stop-clock':
+      if (!situation.clock) return 'no-clock'
+      return situation.clock.id === command.clockId ? null : 'moved-on'
+    case 'lock-board':
+    case 'unlock-board':
+      return situation.locked === (command.type === 'lock-board') ? 'locked-already' : null
+    case 'take-over':
+      return situation.me?.moderator ? 'moderates-already' : null
+    case 'undo':
+      return checkUndo(situation, command.actId)
+
+    case 'set-tables':
+      return checkSetTables(situation, command.count)
+    case 'name-table':
+    case 'sit':
+      return checkChooseTable(situation, command.table)
+    case 'start-topic':
+      return checkStartTopic(situation, command.topicId, command.table ?? 1)
+    case 'raise-hand':
+    case 'lower-hand':
+      return checkRaiseOrLowerHand(situation, command)
+    case 'call-on':
+      return checkCallOnSpeaker(situation, command)
+
+    case 'add-line':
+      return checkAddLine(situation, command)
+    case 'edit-line':
+    case 'remove-line':
+      return checkChangeLine(situation, command)
+
+    case 'remove-participant':
+      return checkRemoveParticipant(situation, command.participantId)
+    case 'readmit-participant':
+      return situation.removed(command.participantId) ? null : 'not-removed'
+    case 'make-moderator':
+      return checkMakeModerator(situation, command.participantId)
+    case 'end-moderator':
+      return checkRevokeModeratorRole(situation, command.participantId)
+    case 'hide':
+    case 'restore':
+      return checkHideItem(situation, command.what, command.targetId)
+
+    case 'fresh-ballots':
+    case 'change-settings':
+    case 'renew-code':
+      return null
+    default:
+      return command satisfies never
+  }
+}
+
+function checkHideItem({ topic, line, person }: Situation, what: Hideable, id: Id): RefusalCode | null {
+  if (what === 'topic') return topic(id) ? null : 'no-such-topic'
+  if (what === 'line') return line(id) ? null : 'no-such-line'
+  return person(id) ? null : 'no-such-participant'
+}
+
+function checkPropose({ proposing, me, shown }: Situation): RefusalCode | null {
+  if (!proposing) return 'not-proposing'
+  if ((me?.topicsLeft ?? 0) <= 0) return 'too-many-topics'
+  return checkBoardCapacity('topics', shown, me?.guest === true)
+}
+
+type LineCommand<T> = Extract<BoardCommand, { type: T }>
+
+function checkAddLine(situation: Situation, command: LineCommand<'add-line'>): RefusalCode | null {
+  const { topic, me, shown } = situation
+  if (!topic(command.topicId)) return 'no-such-topic'
+  if ((me?.linesLeft ?? 0) <= 0) return 'too-many-lines'
+  return checkAssignee(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
+}
+
+function checkAssignee({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
+  return ownerId && !person(ownerId) ? 'no-such-participant' : null
+}
+
+function checkOwnUndiscussedTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  const topic = situation.topic(topicId)
+  if (!topic) return 'no-such-topic'
+  if (!topic.mine) return 'not-yours'
+  return isUndiscussedTopic(topic) ? null : 'topic-not-open'
+}
+
+function checkEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  const refused = checkOwnUndiscussedTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
+  return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
+}
+
+function checkRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  if (!situation.topic(topicId)) return 'no-such-topic'
+  return findTableDiscussingTopic(situation, topicId) ? 'topic-in-progress' : null
+}
+
+function checkSetPhase(
+  situation: Situation,
+  { phase, from, finishTopicId }: Extract<BoardCommand, { type: 'set-phase' }>,
+): RefusalCode | null {
+  // Refuses if the phase has changed since the sender saw it (`from`), unless it is already the requested one.
+  if (phase !== situation.phase && from !== undefined && from !== situation.phase) return 'moved-on'
+
+  const goesBack = phase === 'collecting' || phase === 'voting'
+  const running = situation.tables.find(({ current }) => current)?.current
+  if (!goesBack || !running) return null
+  if (!finishTopicId || situation.tables.length > 1) return 'topic-in-progress'
+
+  return finishTopicId === running.topicId ? null : 'moved-on'
+}
+
+function checkUndo(situation: Situation, actId: Id): RefusalCode | null {
+  const { tables, lastAct, stage, me } = situation
+  const table = tables.findIndex(({ undoable }) => undoable === actId) + 1
+  if (table) return checkControlsTable(situation, table)
+  if (lastAct === actId) return me?.moderator ? null : 'not-moderator'
+  return stage === 'closed' ? 'board-closed' : 'not-the-last-act'
+}
+
+function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' | 'remove-line'>): RefusalCode | null {
+  const line = situation.line(command.lineId)
+  if (!line || line.closing) return 'no-such-line'
+  const mayRemove = command.type === 'remove-line' && situation.me?.moderator === true
+  if (!line.mine && !mayRemove) return 'not-yours'
+  if (command.type === 'remove-line') return null
+  const refused = checkNotHidden(line) ?? checkAssignee(situation, command.ownerId)
+  return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
+}
+
+function checkOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
+  const closed = checkTopicOpen(situation, topicId)
+  if (closed) return closed
+  const topic = situation.topic(topicId)
+  // No other participant can read a secret topic yet, so whoever offered to introduce it would be exposed as its
+  // author.
+  if (topic?.secret) return 'not-readable-yet'
+  return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
+}
+
+/** Moderators may withdraw anyone's offer. */
+function checkWithdrawOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
+  const closed = checkTopicOpen(situation, topicId)
+  if (closed) return closed
+  const introducerId = situation.topic(topicId)?.introducerId
+  if (!introducerId) return 'not-introduced'
+  return situation.person(introducerId)?.mine || situation.me?.moderator ? null : 'not-yours'
+}

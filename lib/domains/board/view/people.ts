@@ -1,0 +1,96 @@
+import { type Board, type Id, isRemovedByModerator, type Participant } from '#domains/board/model/state'
+import { tableNumberOf } from '#domains/board/model/tables'
+import type { ViewKind } from '#domains/board/rules/policy'
+import { siteLanguage } from '#lib/language'
+import { byName } from '#lib/unicode'
+import { maskIfHidden } from './hidden-texts.ts'
+import type { PersonView } from './schemas.ts'
+
+type People = {
+  people: PersonView[]
+  removed: PersonView[]
+  counts: { people: number; guests: number; hands: number }
+  done: number
+}
+
+// Caches the lists of people for each set of participants, which most commands don't change. Two successive views then
+// share the same list object, and `diffViews` can skip it.
+const cache = new WeakMap<Board['participants'], Partial<Record<string, People>>>()
+
+/** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
+export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
+  const views = cache.get(participants) ?? {}
+  cache.set(participants, views)
+  const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()}`
+  views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : buildParticipantViews)(
+    [...participants.values()],
+    kind,
+    seated,
+  )
+  return views[key]
+}
+
+/**
+ * The list of people under the Chatham House Rule, which must not reveal who proposed a topic. Proposing a topic also
+ * joins the board, so the list leaves out people who never opened the board, and is sorted by name, not by joining
+ * time.
+ */
+function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+  const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
+  const { people, removed, ...counts } = buildParticipantViews(shown, kind, seated)
+  return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
+}
+
+function buildParticipantViews(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+  const people = participants.filter((participant) => participant.removedAt === null)
+  const removed = participants.filter(isRemovedByModerator)
+  const hands = raisedHandQueuePositionsOf(people)
+  const names = kind === 'public' ? null : numberDuplicateNames(participants)
+  const shown = ({ id, name, personId, hidden, moderates, table }: Participant): PersonView => {
+    const hand = hands.get(id) ?? 0
+    const person = {
+      id,
+      name: names?.get(id) ?? name,
+      guest: personId === null,
+      ...(moderates && { moderates }),
+      ...(hand > 0 && { hand }),
+      ...(seated && table !== null && { table }),
+    }
+    return maskIfHidden(person, hidden, kind === 'moderator')
+  }
+  const guests = people.filter((participant) => participant.personId === null)
+  return {
+    people: kind === 'public' ? [] : people.map(shown),
+    removed: kind === 'moderator' ? removed.map(shown) : [],
+    counts: { people: people.length, guests: guests.length, hands: hands.size },
+    done: people.filter(({ done }) => done).length,
+  }
+}
+
+/** The second Ana is "Ana (2)", even after the first is removed. Guests and members are numbered separately. */
+function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap<Id, string> {
+  const names = new Map<Id, string>()
+  const counts = new Map<string, number>()
+  for (const { id, name, personId, hidden } of participants) {
+    // Skips hidden names, since a suffix like "(2)" would reveal what the hidden name is.
+    if (hidden || !name) continue
+    const alike = `${personId === null} ${name.toLocaleLowerCase('en')}`
+    const count = (counts.get(alike) ?? 0) + 1
+    counts.set(alike, count)
+    if (count > 1) names.set(id, `${name} (${count})`)
+  }
+  return names
+}
+
+/** Each raised hand's place at its table: people who have not spoken come first, then those who have waited longest. */
+function raisedHandQueuePositionsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
+  const up = people
+    .filter(({ handAt }) => handAt !== null)
+    .toSorted((a, b) => a.spoke - b.spoke || (a.handAt ?? 0) - (b.handAt ?? 0))
+  return new Map(
+    up.map((one, at) => [
+      one.id,
+      up.slice(0, at + 1).filter((other) => tableNumberOf(other) === tableNumberOf(one)).length,
+    ]),
+  )
+}

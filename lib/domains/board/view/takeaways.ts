@@ -1,0 +1,33 @@
+import type { Id, Instant } from '#domains/board/model/state'
+import { checkClosingRoundOpen } from '#domains/board/rules/after-meeting'
+import type { BoardView, LineView, TakeawayView } from './view.ts'
+
+/** A meeting's takeaways: those of the closing round, oldest first, and each topic's, in the order of discussion. */
+export type Takeaways = { closing: TakeawayView[]; topics: { topicId: Id; title: string; lines: LineView[] }[] }
+
+/** The takeaways and decisions in a view, without hidden ones and those of hidden topics. */
+export function takeawaysOf({
+  closing = [],
+  topics,
+  lines,
+}: Pick<BoardView, 'closing' | 'topics' | 'lines'>): Takeaways {
+  const takeawayLines = lines.filter(({ kind, hidden }) => (kind === 'takeaway' || kind === 'decision') && !hidden)
+  return {
+    closing: closing.filter(({ hidden }) => !hidden),
+    topics: topics
+      .filter(({ hidden, secret }) => !hidden && !secret)
+      .toSorted((a, b) => (a.discussedOrder ?? Number.MAX_SAFE_INTEGER) - (b.discussedOrder ?? Number.MAX_SAFE_INTEGER))
+      .map(({ id, title }) => ({ topicId: id, title, lines: takeawayLines.filter(({ topicId }) => topicId === id) }))
+      .filter((topic) => topic.lines.length > 0),
+  }
+}
+
+/** Whether a note answers “What should we remember?” for its topic. */
+export function isVisibleTakeaway({ kind, hidden }: LineView): boolean {
+  return kind === 'takeaway' && !hidden
+}
+
+/** Whether people can add a takeaway. `now` is the server's time. */
+export function isClosingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
+  return !view.cancelled && checkClosingRoundOpen(view, now) === null
+}

@@ -1,0 +1,152 @@
+import { diffMaps } from '#domains/board/model/immutable-maps'
+import type { Board, Id, Participant } from '#domains/board/model/state'
+import { lockEarlierTopics } from '#domains/board/store/carry-over'
+import { readIdentities } from '#domains/board/store/identities'
+import {
+  type AcceptedCommand,
+  type Answer,
+  lockBoard,
+  readAcceptedCommands,
+  readBoard,
+  readEventModerators,
+  readModeratorAwayMs,
+  readQuorumParticipants,
+  tryLockBoard,
+} from '#domains/board/store/read'
+import { saveBoard } from '#domains/board/store/write'
+import { lockEvent } from '#domains/events/store'
+import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import type { Tx } from '#lib/db/client'
+import { enqueueJob } from '#lib/jobs/queue'
+import type { Result } from '#lib/result'
+import { refuseNoSuchBoard } from './access-refusals.ts'
+import {
+  type BoardRequest,
+  earlierTopicRefsOf,
+  mayChangePrivacyOrEndTime,
+  requestIdOf,
+} from './board-change-request.ts'
+import { CommandBatch, type LockedBoard } from './command-batch.ts'
+import { lookupIdsOf, namedIdentityOf } from './identity-of-claim.ts'
+import { participantsConnectedLocally } from './presence-tracker.ts'
+
+export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
+
+/** Locks the board, decides all requests in memory and saves once. Uses the `cached` board if it is still current. */
+export async function runCommandBatch(
+  tx: Tx,
+  boardId: Id,
+  requests: readonly BoardRequest[],
+  cached: Board | null,
+): Promise<BatchResult> {
+  const senders = [
+    ...new Set(requests.flatMap((request) => (request.type === 'due' ? [] : lookupIdsOf(request.claim)))),
+  ]
+  const ids = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
+  const hasCommand = (type: string) =>
+    requests.some((request) => request.type === 'command' && request.command.type === type)
+
+  if (requests.some(mayChangePrivacyOrEndTime)) await lockEvent(tx, boardId)
+
+  // Only an organizer may create a draft event's board, and a missing board must be created before it can be locked. So
+  // this one role check runs before the lock; all others run after it.
+  const isSentByOrganizer = async () =>
+    [...(await readIdentities(tx, boardId, senders)).values()].some(({ organizer }) => organizer)
+  const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
+  if (!found) return { answers: requests.map(refuseNoSuchBoard), board: null }
+
+  const people = await readIdentities(tx, boardId, senders)
+  const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
+  const batch = new CommandBatch(boardId, found, found.known, {
+    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
+    ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
+    ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
+  })
+
+  const refs = earlierTopicRefsOf(requests, found.board)
+  if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
+
+  const answers = requests.map((request) =>
+    batch.decideRequest(request, request.type === 'due' ? null : namedIdentityOf(request.claim, people)),
+  )
+
+  await saveCommandBatch(tx, boardId, batch)
+  return { answers, board: batch.board }
+}
+
+/**
+ * Locks the board, runs `work` and saves. Null if there is no board. The caller must first lock the Person and Event
+ * rows (rule 1 in docs/architecture.md). `ids` are the commands that `work` may send, so that retries are recognized.
+ */
+export async function runCommandsOnLockedBoard<T>(
+  tx: Tx,
+  boardId: Id,
+  ids: readonly Id[],
+  work: (batch: CommandBatch) => Promise<T> | T,
+): Promise<T | null> {
+  const found = await lockAndReadBoard(tx, boardId, null, ids, async () => false)
+  if (!found) return null
+
+  const batch = new CommandBatch(boardId, found, found.known)
+  const done = await work(batch)
+
+  await saveCommandBatch(tx, boardId, batch)
+  return done
+}
+
+/** Locks and reads a board, or creates it. `known` has the commands among `ids` that were accepted before. */
+async function lockAndReadBoard(
+  tx: Tx,
+  boardId: Id,
+  cached: Board | null,
+  ids: readonly Id[],
+  isSentByOrganizer: () => Promise<boolean>,
+): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
+  const free = cached && (await tryLockBoard(tx, boardId, ids))
+  if (free && free.version === cached.version)
+    return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? ids : []) }
+
+  if (!free && !(await lockBoard(tx, boardId))) {
+    await createBoardIfMissing(tx, boardId, await isSentByOrganizer())
+    if (!(await lockBoard(tx, boardId))) return null
+  }
+
+  // Read the board in a new statement. The one that waited for the lock can't see what was committed during the wait,
+  // and its timestamp could be too early.
+  const found = await readBoard(tx, boardId)
+  return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
+}
+
+async function saveCommandBatch(
+  tx: Tx,
+  boardId: Id,
+  { before, board, entries, auditEntries }: CommandBatch,
+): Promise<void> {
+  if (entries.length === 0) return
+
+  await saveBoard(tx, boardId, before, board, entries)
+
+  for (const { personId, act, what } of auditEntries)
+    await recordAuditEntry(
+      tx,
+      { kind: 'member', id: personId },
+      { act, subject: 'event', subjectId: boardId, detail: { what } },
+    )
+
+  const task = notesDraftUpdateJobOf(before, board)
+  if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
+}
+
+/** The job that updates the draft notes, if needed. An open board has no draft notes, and ratings don't affect them. */
+function notesDraftUpdateJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
+  if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
+
+  const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const
+  const isRenamed = ([id, { name, hidden }]: [Id, Participant]) => {
+    const was = before.participants.get(id)
+    return was !== undefined && (was.name !== name || was.hidden !== hidden)
+  }
+  const differs = parts.some((part) => before[part] !== after[part])
+  return differs || diffMaps(before.participants, after.participants).put.some(isRenamed) ? 'board-changed' : null
+}

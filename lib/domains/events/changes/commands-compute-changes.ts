@@ -1,0 +1,171 @@
+import { listTitlesStartingWith } from '#domains/events/lists/store'
+import { applySeriesSettings } from '#domains/events/recurrence/rules-inherited-settings'
+import { numberTitlesInOrder } from '#domains/events/recurrence/rules-titles'
+import * as store from '#domains/events/recurrence/store'
+import { lockSeriesOfEvent } from '#domains/events/recurrence/store'
+import { eventIsCanceled, noSuchEvent } from '#domains/events/rules'
+import {
+  checkDaylightSavingTimes,
+  checkHasTimeAndPlace,
+  editableColumnsOf,
+  eventRowFromInput,
+  mergeSettings,
+} from '#domains/events/rules-event-row'
+import { completePartialEdit } from '#domains/events/rules-partial-edit'
+import { isPublicEvent } from '#domains/events/rules-status'
+import { splitTitleAtNumber } from '#domains/events/rules-title-numbers'
+import type { AnyEventInput, EventInput, EventPatch } from '#domains/events/schema'
+import type { LockedSeats } from '#domains/events/seats-and-waitlist/commands'
+import { hasGuests } from '#domains/events/seats-and-waitlist/rules'
+import { lockSeats } from '#domains/events/seats-and-waitlist/store'
+import type { Tx } from '#lib/db/client'
+import type { Series } from '#lib/db/generated/client'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
+import type { Change } from './rules.ts'
+import { checkMayCancelOrRestore, checkReschedule } from './rules-reschedule-and-cancel.ts'
+import { readDependentRecordKinds } from './store-dependent-records.ts'
+
+type Edit =
+  | { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
+  | { action: 'patch'; revision: number | undefined; input: EventPatch }
+
+export type ChangeRequest =
+  | Edit
+  | { action: 'publish' | 'unpublish' | 'restore' }
+  | { action: 'cancel'; reason: string }
+
+/**
+ * Locks an event and its series, and turns a request into changes without saving them. The event's own change comes
+ * first, then the renumbered titles of others in its series. Empty if the event already has the requested status.
+ */
+export async function lockAndComputeEventChanges(
+  tx: Tx,
+  id: string,
+  request: ChangeRequest,
+): Promise<Result<Change[]>> {
+  const series = await lockSeriesOfEvent(tx, id)
+  const seats = await lockSeats(tx, id)
+  if (!seats) return noSuchEvent()
+  const change =
+    'input' in request
+      ? editRequestToChange(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
+      : statusRequestToChange(seats, request, series, series ? await listTitlesWithSamePrefix(tx, series.title) : [])
+  if (!change.ok) return change
+  if (!change.value) return ok([])
+  const { event, row } = change.value
+  if (!series || !row || row.date === event.date || row.title !== event.title) return ok([change.value])
+  return ok((await computeSeriesTitleNumbers(tx, series, seats.now, { changes: [change.value] })).changes)
+}
+
+async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
+  return (await readDependentRecordKinds(tx, [id])).get(id)?.includes('invitations') ?? false
+}
+
+function editRequestToChange({ event, now }: LockedSeats, request: Edit, hasAudience: boolean): Result<Change> {
+  const complete = request.action === 'patch' ? completePartialEdit(event, request.input) : ok(request.input)
+  if (!complete.ok) return complete
+
+  const input = complete.value
+  const { revision = event.revision } = request
+  const row = eventRowFromInput(input)
+  if (!row.ok) return row
+  if (event.revision !== revision) return editConflict(t('Someone else just saved this event.'))
+  if (event.startTime && !input.startTime) return wrongField('startTime', t('The time is missing.'))
+  // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
+  const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(
+    (field) => event[field] !== row.value[field],
+  )
+  const possible =
+    (isMoved && checkDaylightSavingTimes(input)) ||
+    checkHasTimeAndPlace(row.value, now) ||
+    checkReschedule(event, row.value, hasAudience, now)
+  return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
+}
+
+function statusRequestToChange(
+  { event, now }: LockedSeats,
+  request: Exclude<ChangeRequest, Edit>,
+  series: Series | null,
+  titles: readonly string[],
+): Result<Change | null> {
+  switch (request.action) {
+    case 'publish':
+      if (event.status === 'cancelled') return eventIsCanceled()
+      if (event.skippedFrom)
+        return fail('conflict', 'event-skipped', t('This date is skipped. Restore it on the page of its series.'))
+      return ok(event.status === 'draft' ? { event, status: 'published' } : null)
+    case 'unpublish':
+      if (event.status === 'cancelled') return eventIsCanceled()
+      return ok(event.status === 'draft' ? null : { event, removal: 'unpublish' })
+    case 'cancel': {
+      if (event.status === 'cancelled')
+        return event.cancelReason === request.reason
+          ? ok(null)
+          : fail(
+              'conflict',
+              'event-cancelled',
+              t('This event is already canceled, and we’ve already emailed the reason.'),
+            )
+      const possible = checkMayCancelOrRestore(event, now)
+      return possible.ok ? ok({ event, status: 'cancelled', cancelReason: request.reason }) : possible
+    }
+    case 'restore': {
+      if (event.status === 'published') return ok(null)
+      // Apply the series' current settings, because the series may have changed while the event was canceled.
+      const row = series && applySeriesSettings(event, series, event.seriesDate, now, titles).row
+      if (row && !row.ok) return row
+      const possible = checkMayCancelOrRestore({ ...event, ...row?.value }, now)
+      return possible.ok ? ok({ event, status: 'published', ...(row && { row: row.value }) }) : possible
+    }
+  }
+}
+
+export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[]> {
+  return listTitlesStartingWith(splitTitleAtNumber(title)?.before ?? title, tx)
+}
+
+/**
+ * Computes the numbers in a series' titles ("Chat #4") in date order, as if `changes` were applied, the events in
+ * `removed` deleted, and new ones added on `days`.
+ * @returns `changes` plus a change for each other event that gets a new number, and a title for each new event
+ */
+export async function computeSeriesTitleNumbers(
+  tx: Tx,
+  series: Pick<Series, 'id' | 'title'>,
+  now: Date,
+  {
+    changes = [],
+    removed = [],
+    days = [],
+  }: { changes?: readonly Change[]; removed?: readonly string[]; days?: readonly string[] },
+): Promise<{ changes: Change[]; added: { date: string; title: string }[] }> {
+  const events = await store.listOccurrences(tx, series.id)
+  const others = (await listTitlesWithSamePrefix(tx, series.title)).filter(
+    (title) => !events.some((event) => event.title === title),
+  )
+  const byEvent = new Map(changes.map((change) => [change.event.id, change]))
+  const existing = events
+    // A date that passed without being public gives its number back.
+    .filter((event) => !removed.includes(event.id) && (isPublicEvent(event) || event.overAt > now))
+    .map((event) => {
+      const row = byEvent.get(event.id)?.row ?? editableColumnsOf(event)
+      return {
+        date: row.date,
+        title: row.title,
+        fixed: row.startsAt <= now || event.ownFields.includes('title'),
+        saved: { event, row },
+      }
+    })
+  const all = [...existing, ...days.map((date) => ({ date, title: null, fixed: false, saved: null }))]
+  all.sort((one, other) => one.date.localeCompare(other.date))
+  const titles = numberTitlesInOrder(series.title, all, others)
+  const added = []
+  for (const [at, { date, saved }] of all.entries()) {
+    const title = titles[at] ?? series.title
+    if (!saved) added.push({ date, title })
+    else if (title !== saved.row.title)
+      byEvent.set(saved.event.id, { ...byEvent.get(saved.event.id), event: saved.event, row: { ...saved.row, title } })
+  }
+  return { changes: [...byEvent.values()], added }
+}

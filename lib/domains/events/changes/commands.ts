@@ -1,0 +1,173 @@
+import { clearCheckIns } from '#domains/events/attendance/store'
+import { findUnusedEventSlug } from '#domains/events/commands-slugs'
+import { lockAnnouncement } from '#domains/events/invitations/store'
+import { clearDeclines } from '#domains/events/invitations/store-cant-make-it'
+import { enqueueSeatRegulars } from '#domains/events/regulars/commands'
+import { setEventOwner } from '#domains/events/roles/store-organizers'
+import { seatSpeakers } from '#domains/events/roles/volunteer-offers'
+import { reminderTimes } from '#domains/events/rules-reminders'
+import {
+  approveRsvps,
+  fillFreeSeatsFromWaitlist,
+  type QueueMails,
+  sendSeatOffers,
+} from '#domains/events/seats-and-waitlist/commands'
+import { waitlistClosesMs } from '#domains/events/seats-and-waitlist/rules'
+import { cancelAllModeSwitches, setDefaultSeatMode } from '#domains/events/seats-and-waitlist/store-rsvp-updates'
+import { offerSeats, setCalendarSequences } from '#domains/events/seats-and-waitlist/store-rsvps'
+import { changeSlug } from '#domains/events/store-slugs'
+import { copyVenue } from '#domains/events/venue/store'
+import { enqueueMails, type UnlimitedMail } from '#domains/mail/outbox'
+import type { MailPart } from '#domains/mail/payload-and-template-types'
+import { type Actor, isOwnEmail } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
+import { type Change, type Consequences, consequencesOf } from './rules.ts'
+import type { Choices } from './schema.ts'
+import * as store from './store.ts'
+
+/** With thousands of guests, applying changes on a small server exceeds the default timeout. */
+export const longTransaction = { timeout: 60_000 }
+
+/** Computes the consequences of a change without writing anything. `actor` is null for a job. */
+export async function computeChangeConsequences(
+  tx: Tx,
+  actor: Actor | null,
+  change: Change,
+  now: Date,
+  choices?: Choices,
+): Promise<Consequences> {
+  const situation = await store.readChangeContext(tx, change, now)
+  const roleHolders = situation.roleHolders.filter(({ email }) => !actor || !isOwnEmail(actor, email))
+  return consequencesOf(change, { ...situation, roleHolders }, choices)
+}
+
+/**
+ * Saves changes to events, with their consequences. The caller must hold the Event locks. This is the only function
+ * that changes an event's fields or status, or deletes it; only lib/domains/events/with also changes `with`.
+ * A change whose plan has a `refusal` is skipped. Each person
+ * gets one email, even if several of their events change.
+ */
+export async function applyChanges(
+  tx: Tx,
+  actor: Actor | null,
+  changes: readonly Change[],
+  choices: Choices = {},
+): Promise<Consequences[]> {
+  const now = await readDatabaseTime(tx)
+  const mails: (readonly UnlimitedMail[])[] = []
+  const done: Consequences[] = []
+  for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
+    // Pause the job that queues invitations until commit, or it could keep inviting people to the old date.
+    if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
+    const plan = await computeChangeConsequences(tx, actor, change, now, choices)
+    done.push(plan)
+    if (plan.refusal) continue
+    if (plan.deletion) {
+      await store.deleteEvent(tx, change.event.id)
+      continue
+    }
+    await store.saveEventChange(tx, change, plan.after, now)
+    if (plan.becomesOpen && plan.before.status === 'draft' && !plan.before.skippedFrom)
+      await setEventOwner(tx, change.event.id, actor)
+    await applyConsequences(tx, plan, now, async (more) => void mails.push(more))
+    // Skipping or restoring a date is logged for the series, not for the event.
+    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChangeInAuditLog(tx, actor, plan)
+  }
+  mails.push(deletionMails(done))
+  const all = changes.length > 1 ? await mergeMailsByRecipient(tx, mails.flat(), now) : mails.flat()
+  const { bulk = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'bulk' : 'personal'))
+  await enqueueMails(tx, personal)
+  await enqueueMails(tx, bulk, { bulk: true })
+  return done
+}
+
+const isForSubscriber = ({ kind, payload }: MailPart): boolean =>
+  kind === 'series-changed' ? payload.parts.every(isForSubscriber) : kind === 'invitation-changed'
+
+/** The emails about deleted events: one per recipient, listing all the titles. */
+function deletionMails(plans: readonly Consequences[]): UnlimitedMail[] {
+  const deletions = plans
+    .filter(({ deletion, refusal }) => deletion && !refusal)
+    .flatMap(({ notices, before: { title } }) => notices.map(({ mail: { to } }) => ({ to, title })))
+  return [...Map.groupBy(deletions, ({ to }) => to)].map(([to, events]) => ({
+    kind: 'event-deleted',
+    to,
+    payload: { title: [...new Set(events.map(({ title }) => title))].join(', ') },
+  }))
+}
+
+async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMails: QueueMails): Promise<void> {
+  const { before, after, notices, seats, place, thanksAt } = plan
+  const eventId = after.id
+  if (before.date !== after.date || before.title !== after.title)
+    await changeSlug(tx, before, await findUnusedEventSlug(tx, eventId, after))
+  if (plan.clearsAttendance) {
+    await enqueueJob(tx, 'event-put-off', { eventId })
+    await clearCheckIns(tx, eventId)
+  }
+  if (plan.clearsDeclines) await clearDeclines(tx, eventId)
+  if (place?.isSame) await copyVenue(tx, place.from, place.to)
+
+  await setCalendarSequences(
+    tx,
+    notices.flatMap(({ rsvp }) => rsvp ?? []),
+  )
+  await queueMails(notices.map(({ mail }) => mail))
+
+  if (after.separateSeats && !before.separateSeats)
+    await setDefaultSeatMode(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
+  if (before.separateSeats && !after.separateSeats) await cancelAllModeSwitches(tx, eventId)
+  if (plan.rsvpsToDelete.length > 0) await store.deleteRsvpsSilently(tx, plan.rsvpsToDelete)
+  if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
+  if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
+  if (seats.shortened.length > 0)
+    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), queueMails)
+  if (plan.becomesOpen) await seatSpeakers(tx, eventId)
+  if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, queueMails)
+  await fillFreeSeatsFromWaitlist(tx, eventId, [], { post: queueMails })
+  if (plan.becomesOpen && after.seriesId) await enqueueSeatRegulars(tx, eventId)
+
+  // Reminders need no update: their job computes their times from the event's start.
+  if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)
+  if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
+  // The webhook `event.published` is enqueued by a database trigger, not here.
+  if (plan.webhook === 'event.changed') {
+    const fact = { kind: plan.webhook, subjectId: eventId, status: after.status, at: now.toISOString() }
+    await enqueueJob(tx, 'tell-webhooks', { ...fact, messageId: `msg_${newId()}` })
+  }
+}
+
+function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
+  const about = { subject: 'event', subjectId: after.id } as const
+  if (before.status === after.status)
+    return recordAuditEntry(tx, actor, {
+      act: 'event-edited',
+      ...about,
+      detail: { moved: changes.some((what) => what !== 'title') },
+    })
+  const acts = { draft: 'event-withdrawn', published: 'event-published', cancelled: 'event-cancelled' } as const
+  return recordAuditEntry(tx, actor, {
+    act: before.status === 'cancelled' ? 'event-restored' : acts[after.status],
+    ...about,
+  })
+}
+
+/**
+ * Merges each recipient's emails into one. A calendar app may read only the first attachment of a merged email, so each
+ * further calendar invitation is also scheduled to be sent alone, shortly before its event.
+ */
+async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
+  const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
+  const later = byRecipient.flatMap(([, parts]) =>
+    parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),
+  )
+  await store.scheduleCalendarInvitations(tx, later, new Date(+now + reminderTimes.week.from))
+  return byRecipient.flatMap(([to, parts]): UnlimitedMail[] =>
+    parts.length === 1
+      ? parts
+      : [{ kind: 'series-changed', to, payload: { parts: parts.map(({ to: _to, ...part }) => part) } }],
+  )
+}

@@ -1,0 +1,46 @@
+import { eventIsOver } from '#domains/events/rules'
+import type { EventState } from '#domains/events/rules-status'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+type PlannedEvent = EventState & { endsAt: Date }
+
+/**
+ * Checks the new time of an event with guests or invitees. It can't move from the future into the past (they would hear
+ * too late), or from the past into the future (they would be invited again). "Past" means after the planned end, so an
+ * event whose board was closed early can still be postponed.
+ */
+export function checkReschedule(
+  before: PlannedEvent,
+  after: { endsAt: Date },
+  hasAudience: boolean,
+  now: Date,
+): Result<null> {
+  if (before.status === 'cancelled' || !hasAudience) return ok(null)
+  const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
+  if (!wasOver && isOver && before.status === 'published')
+    return invalidDate(
+      t(
+        'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
+      ),
+    )
+  // This includes a draft, since “It didn’t happen” keeps its RSVPs.
+  if (wasOver && !isOver)
+    return invalidDate(
+      t('This event is over. Copy it for another day, so that people who had a seat aren’t invited again.'),
+    )
+  return ok(null)
+}
+
+/** Whether an event is moved to a future time after its planned end. A short delay doesn't count as postponing. */
+export function isPostponed(before: { endsAt: Date }, after: { startsAt: Date }, now: Date): boolean {
+  return now < after.startsAt && before.endsAt <= after.startsAt
+}
+
+const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
+
+export function checkMayCancelOrRestore(event: PlannedEvent, now: Date): Result<null> {
+  if (event.status === 'draft') return fail('conflict', 'event-draft', t('This is a draft, so no one has RSVP’d.'))
+  if (now >= event.overAt) return eventIsOver()
+  return ok(null)
+}

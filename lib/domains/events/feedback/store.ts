@@ -1,0 +1,116 @@
+import { guestAttended } from '#domains/events/attendance/store'
+import { publishedEvents } from '#domains/events/rules-status'
+import { db, type Tx } from '#lib/db/client'
+import { type Event, Prisma } from '#lib/db/generated/client'
+import { type PendingThanks, thanksWindowMs } from './schema.ts'
+
+const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
+
+// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, or attended without one.
+const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended}) AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
+  AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
+  AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
+
+const unthanked = (eventId: string) => Prisma.sql`
+  "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
+   WHERE r."eventId" = ${eventId}::uuid AND ${isDueThanks}`
+
+/**
+ * Marks up to `limit` guests as thanked by email, and returns them. It waits for locked rows instead of skipping them,
+ * because the job runs only once. A skipped guest would get no thank-you email: at most, the email for people who
+ * requested the notes.
+ */
+export async function markNextGuestsThanked(
+  tx: Tx,
+  eventId: string,
+  limit: number,
+): Promise<{ rsvpId: string; email: string }[]> {
+  return tx.$queryRaw`
+    WITH due AS (
+      SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
+         AND EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+       ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r)
+    UPDATE "Rsvp" r SET "thankedAt" = clock_timestamp() FROM due WHERE r."id" = due."id"
+    RETURNING r."id" AS "rsvpId", due."email"`
+}
+
+export async function countUnthankedGuests(eventId: string): Promise<number> {
+  const rows = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${unthanked(eventId)}`
+  return rows[0]?.count ?? 0
+}
+
+/** SQL: whether request `q` is still due its email. An address gets an event's notes once, by a request or in a thank-you. */
+export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
+  AND (NOT q."afterNo" OR EXISTS (SELECT FROM "Subscription" s WHERE s."email" = q."email" AND s."endedAt" IS NULL))
+  AND NOT EXISTS (SELECT FROM "NotesRequest" sent
+    WHERE sent."eventId" = q."eventId" AND sent."email" = q."email" AND sent."sentAt" IS NOT NULL)
+  AND NOT EXISTS (SELECT FROM "Person" p LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId"
+    WHERE p."email" = q."email" AND (p."removedAt" IS NOT NULL OR r."thankedAt" IS NOT NULL))`
+
+/** SQL for how many people wait for the requested notes of event `e`, without those who get them in a thank-you. */
+export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q
+  WHERE q."eventId" = e."id" AND ${isDueRequestedNotes} AND NOT EXISTS (
+    SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId" JOIN "Event" e ON e."id" = r."eventId"
+     WHERE p."email" = q."email" AND ${isDueThanks}))`
+
+/** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
+export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
+
+export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
+  const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
+    SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+  return row ? { ...row, guests: await countUnthankedGuests(eventId) } : null
+}
+
+/** How many people have requested notes and not yet received them, by event id. */
+export async function countOpenNotesRequests(tx: Tx): Promise<Map<string, number>> {
+  const rows = await tx.$queryRaw<{ id: string; asked: number }[]>`
+    SELECT e."id", ${waitingForNotes} AS "asked" FROM "Event" e
+     WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)`
+  return new Map(rows.map(({ id, asked }) => [id, asked]))
+}
+
+/** Marks a guest as not thanked, because the notes were unpublished first. Publishing them again sends the email. */
+export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> {
+  await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
+}
+
+export async function findGuestForFeedback(tx: Tx, rsvpId: string) {
+  return tx.rsvp.findUnique({ where: { id: rsvpId }, include: { person: true, event: true } })
+}
+
+/** Whether a guest has rated the event: by link, or on the board, also as a guest in the browser of their seat. */
+export async function hasRated(tx: Tx, rsvpId: string): Promise<boolean> {
+  const found = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND (r."rating" IS NOT NULL OR EXISTS (
+      SELECT FROM "Participant" a WHERE a."boardId" = r."eventId" AND a."rating" IS NOT NULL
+         AND (a."personId" = r."personId" OR a."id" = r."participantId" AND a."personId" IS NULL)))`
+  return found.length > 0
+}
+
+export async function saveRating(tx: Tx, rsvpId: string, rating: number): Promise<void> {
+  await tx.rsvp.update({ where: { id: rsvpId }, data: { rating } })
+}
+
+/** Saves a guest’s comment on the event. A blank one deletes it. */
+export async function saveFeedbackComment(tx: Tx, rsvpId: string, text: string): Promise<void> {
+  await tx.rsvp.update({ where: { id: rsvpId }, data: { comment: text || null } })
+}
+
+/** The distinct comments on an event. Sorted by text, so that their order doesn't reveal who wrote them. */
+export async function listFeedbackComments(tx: Tx, eventId: string): Promise<string[]> {
+  const where = { eventId, person: { removedAt: null } }
+  const rows = await tx.rsvp.groupBy({ by: ['comment'], where, orderBy: { comment: 'asc' } })
+  return rows.flatMap(({ comment }) => comment ?? [])
+}
+
+/**
+ * The next published event of the series, or else of the whole site. `afterId` is the event that just took place. It is
+ * left out explicitly, since its start is still in the future if it was held early.
+ */
+export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
+  const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
+  const where = { ...publishedEvents, startsAt: { gt: new Date() }, ...among }
+  const next = await tx.event.findFirst({ where, orderBy: { startsAt: 'asc' } })
+  return next ?? (seriesId ? findNextPublishedEvent(tx, null, afterId) : null)
+}

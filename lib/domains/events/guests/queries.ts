@@ -1,0 +1,72 @@
+import { countAttendanceSoFar } from '#domains/events/attendance/store'
+import { mayEditEvents } from '#domains/events/policy'
+import { checkMaySeeGuests } from '#domains/events/roles/queries'
+import { isActiveRsvp } from '#domains/events/rules-guest-state'
+import { type Question, questionsOf } from '#domains/events/rules-rsvp-questions'
+import { listLatestGuestNames, listPublicGuestNames } from '#domains/events/store-guest-names'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { isId } from '#lib/ids'
+import { ok, type Result } from '#lib/result'
+import * as store from './store.ts'
+import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
+
+/** A page of an event's guest list, for organizers. Moderators of a published event get it without email addresses. */
+export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
+  const event = await checkMaySeeGuests(actor, eventId)
+  return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
+}
+
+/** All guests of an event, with its slug and questions. Moderators get no email addresses. */
+export async function getAllGuests(
+  actor: Actor,
+  eventId: string,
+): Promise<Result<{ slug: string; questions: Question[]; guests: ManagedGuest[] }>> {
+  const event = await checkMaySeeGuests(actor, eventId)
+  if (!event.ok) return event
+  return ok({
+    slug: event.value.slug,
+    questions: questionsOf(event.value),
+    guests: await store.listAllGuests(eventId, actor),
+  })
+}
+
+/** How many came so far, with or without an RSVP. Null if no one was counted, or the actor may not see the guests. */
+export async function getAttendanceSoFar(actor: Actor, eventId: string): Promise<number | null> {
+  return (await checkMaySeeGuests(actor, eventId)).ok ? countAttendanceSoFar(db(), eventId) : null
+}
+
+/** The guests who await approval. Empty if the actor may not see the guests. */
+export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<ManagedGuest[]> {
+  return (await checkMaySeeGuests(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
+}
+
+export async function getRemovableGuest(
+  actor: Actor,
+  eventId: string,
+  personId: unknown,
+): Promise<ManagedGuest | null> {
+  if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
+  const guest = await store.readGuest(eventId, personId, actor)
+  return isActiveRsvp(guest?.state) ? guest : null
+}
+
+/** How many names a page lists at most. The other guests are only counted. */
+const maxNames = 500
+
+/** The public names of guests who agreed to be named. Empty once the event is over or canceled. */
+export async function getGuestNames(_actor: Actor, eventId: string): Promise<string[]> {
+  return listPublicGuestNames(eventId, maxNames)
+}
+
+/**
+ * The names of the last few guests who got a seat, and the number of unconfirmed RSVPs. For organizers and the event's
+ * moderators.
+ */
+export async function getLatestGuests(
+  actor: Actor,
+  eventId: string,
+): Promise<{ names: string[]; unconfirmed: number }> {
+  if (!(await checkMaySeeGuests(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
+  return { names: await listLatestGuestNames(actor, eventId), unconfirmed: await store.countUnconfirmedRsvps(eventId) }
+}

@@ -1,0 +1,29 @@
+import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#domains/events/rules'
+import { type EventState, isPublicEvent } from '#domains/events/rules-status'
+import { fail, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+/** An event can be announced while it is published and not over. */
+export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null> {
+  if (!isPublicEvent(event))
+    return fail('conflict', 'not-published', t('Publish the event first, then email subscribers.'))
+  return checkEventAcceptsRsvps(event, now)
+}
+
+/** Checks that an invitation sent this many days before the start lies in the future, and before RSVPs close. */
+export function checkInvitationLeadTime(
+  event: { startsAt: Date; rsvpHours: number | null },
+  days: number,
+  now: Date,
+): Result<null> {
+  const at = new Date(event.startsAt.getTime() - days * 86_400_000)
+  if (at <= now) return wrongField('inviteDays', t('That’s in the past. Enter fewer days, or send it now.'))
+  return checkRsvpDeadline(event, at).ok
+    ? ok(null)
+    : wrongField('inviteDays', t('RSVPs are closed by then. Enter more days.'))
+}
+
+/** Whether an email can still offer a seat, or a place on the waitlist. */
+export function takesNewRsvps(event: EventState & { startsAt: Date; rsvpHours: number | null }, now: Date): boolean {
+  return checkEventAcceptsRsvps(event, now).ok && checkRsvpDeadline(event, now).ok
+}

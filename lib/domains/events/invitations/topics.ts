@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto'
+import type { TeaserTopic, TopicTeaser } from '#domains/events/mail-parts/mail'
+import type { MailBlock } from '#domains/mail/render-html-and-text'
+import { t } from '#lib/translation/t'
+
+// Anyone can propose or reword a topic, so emails list only titles that an organizer has approved: in published notes, or by
+// accepting them. Accepted titles are stored as hashes, so a deleted topic leaves no copy of its text.
+
+const maxTopics = 5
+
+/** Keeps the hashes within the limit of `topicHashes` in schema.ts. */
+const maxAccepted = 50
+
+type EventWithTopics = { id: string; inviteTopics: string }
+
+export type MailTopics = {
+  /** The approved topics, as an email lists them now. Empty if there are none. */
+  blocks: MailBlock[]
+  /** A takeaway from last time's published notes. */
+  lastTime: MailBlock[]
+  /** What an organizer is shown: the first topics, approved or not. */
+  preview: {
+    blocks: MailBlock[]
+    /** Those of its titles that aren't approved yet. */
+    newTitles: string[]
+    /** Saving this as `Event.inviteTopics` accepts its titles, and keeps those that were accepted before. */
+    hashes: string
+  }
+}
+
+const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
+
+export async function readMailTopics(event: EventWithTopics, teaser: TopicTeaser): Promise<MailTopics> {
+  const { topics, lastTime } = await teaser(event)
+  const isAccepted = ({ title }: TeaserTopic) => event.inviteTopics.includes(hashOf(title))
+  const isApproved = (topic: TeaserTopic) => topic.isInNotes || isAccepted(topic)
+
+  const first = topics.slice(0, maxTopics)
+  const toKeep = [...first, ...topics.slice(maxTopics).filter(isAccepted)].slice(0, maxAccepted)
+
+  return {
+    blocks: topicBlocksOf(topics.filter(isApproved).slice(0, maxTopics)),
+    lastTime,
+    preview: {
+      blocks: topicBlocksOf(first),
+      newTitles: first.filter((topic) => !isApproved(topic)).map(({ title }) => title),
+      hashes: toKeep.map(({ title }) => hashOf(title)).join('.'),
+    },
+  }
+}
+
+function topicBlocksOf(topics: readonly TeaserTopic[]): MailBlock[] {
+  return [...Map.groupBy(topics, ({ isLeftOver }) => isLeftOver)].map(([isLeftOver, group]) => ({
+    heading: isLeftOver ? t('Topics that we didn’t get to') : t('On the table so far'),
+    notes: group.map(({ title }) => title),
+  }))
+}

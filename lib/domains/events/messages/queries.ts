@@ -1,0 +1,138 @@
+import type { Root } from 'hast'
+import type { TopicTeaser } from '#domains/events/mail-parts/mail'
+import { mayEditEvents } from '#domains/events/policy'
+import { noSuchEvent } from '#domains/events/rules'
+import { isPublicEvent } from '#domains/events/rules-status'
+import { findEvent } from '#domains/events/store'
+import type { RenderedMail } from '#domains/mail/payload-and-template-types'
+import { type DeliveryStatus, deliveryStatusOf } from '#domains/mail/rules'
+import { translateMailError } from '#domains/mail/stored-errors'
+import { getSite } from '#domains/site/queries'
+import type { Actor } from '#lib/auth/actor'
+import { formatTimeInput } from '#lib/date-format'
+import { localDateOf } from '#lib/dates'
+import { db } from '#lib/db/client'
+import type { Event, GuestMessage } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { isId } from '#lib/ids'
+import { toPlainText } from '#lib/markdown/plain-text'
+import { paths } from '#lib/paths'
+import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { previewMessageMail } from './mail.ts'
+import {
+  type Audience,
+  audienceFilterOf,
+  audiences,
+  type MessageState,
+  messageNotFoundError,
+  messageStateOf,
+} from './rules.ts'
+import * as store from './store.ts'
+
+export type ListedMessage = {
+  id: string
+  subject: string
+  state: MessageState
+  /** When the message was or will be sent; for a draft, when it was saved. */
+  at: Date
+  mailed: number
+}
+
+/** An event's messages, latest first; for a null `eventId`, those without an event. Empty except for organizers. */
+export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
+  if (!mayEditEvents(actor)) return []
+  const now = new Date()
+  const found = await store.listMessages(eventId)
+  return found.map((message) => {
+    const { id, subject, sendAt, updatedAt, mailed } = message
+    return { id, subject, state: messageStateOf(message, now), at: sendAt ?? updatedAt, mailed }
+  })
+}
+
+export type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
+
+/** The data for a message's page. `saved` is null until the message is saved for the first time. */
+export type MessageView = {
+  event: Event | null
+  /** The event's time zone, or the site's if there is no event. */
+  timeZone: string
+  state: MessageState
+  saved:
+    | (Pick<GuestMessage, 'subject' | 'markdown' | 'audience' | 'revision' | 'sendAt'> & {
+        tag: string | null
+        pool: string | null
+        mail: RenderedMail
+        /** How many people would get it now. */
+        recipients: number
+      })
+    | null
+  /** Date and time of a scheduled message, in the event’s zone. */
+  when: { date: string; time: string } | null
+  /** How many people are in each audience now. */
+  counts: Record<Audience, number>
+  /** The tags to choose from: all that are in use, plus the message's saved tag. */
+  tags: store.TagCount[]
+  outcome: { counts: store.DeliveryCounts; rows: RecipientDelivery[]; page: number; pages: number } | null
+  /** The message as plain text, to post on other sites. Null unless it is saved and its event is public. */
+  post: string | null
+}
+
+/** A message, or a blank one if there is none with this id. For organizers. */
+export async function getMessage(
+  actor: Actor,
+  { eventId, id, page }: { eventId: string | null; id: string; page: number },
+  teaser: TopicTeaser,
+): Promise<Result<MessageView>> {
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can email guests.'))
+  const event = eventId && isId(eventId) ? await findEvent(eventId) : null
+  const missing = eventId ? noSuchEvent : messageNotFoundError
+  if (!isId(id) || (eventId && !event)) return missing()
+  const message = await store.findMessage(id)
+  if (message && message.eventId !== eventId) return missing()
+  const state = message ? messageStateOf(message, new Date()) : 'draft'
+  const counts = await countAudiences(eventId)
+  const tag = message && audienceFilterOf(message.audience, 'tag')
+  const tags = await store.countRecipientsByTag()
+  const { timeZone } = event ?? (await getSite(actor))
+  const sendAt = message?.sendAt
+  return ok({
+    event,
+    timeZone,
+    state,
+    saved: message && {
+      ...message,
+      tag,
+      pool: audienceFilterOf(message.audience, 'pool'),
+      recipients: await store.countMessageRecipients(db(), eventId, message.audience),
+      mail: await previewMessageMail(message, event, teaser),
+    },
+    when: sendAt ? { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
+    counts,
+    tags: tag && !tags.some((each) => each.tag === tag) ? [...tags, { tag, count: 0 }] : tags,
+    outcome: message && (state === 'sending' || state === 'sent') ? await deliveryReportOf(id, page) : null,
+    post:
+      message && event && isPublicEvent(event)
+        ? `${toPlainText(message.tree as unknown as Root, env().siteUrl)}\n\n${env().siteUrl}${paths.event(event.slug)}`
+        : null,
+  })
+}
+
+export async function countAudiences(eventId: string | null): Promise<Record<Audience, number>> {
+  const sizes = await Promise.all(audiences.map((each) => store.countMessageRecipients(db(), eventId, [each])))
+  return Object.fromEntries(audiences.map((each, at) => [each, sizes[at] ?? 0])) as Record<Audience, number>
+}
+
+async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable<MessageView['outcome']>> {
+  const counts = await store.countDeliveries(id)
+  const pages = store.countDeliveryPages(counts)
+  const page = Math.min(wanted, pages)
+  const found = await store.listDeliveries(id, page)
+  const rows = found.map((mail) => ({
+    id: mail.id,
+    recipient: mail.recipient,
+    status: deliveryStatusOf(mail),
+    reason: mail.lastError && translateMailError(mail.lastError, mail),
+  }))
+  return { counts, rows, page, pages }
+}

@@ -1,0 +1,185 @@
+import type { Root } from 'hast'
+import { hasCheckIns, knownVisits } from '#domains/events/attendance/store'
+import { inviteesSql } from '#domains/events/invitations/store-invitees'
+import type { EventStatus } from '#domains/events/rules-status'
+import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
+import type { MailErrorColumns } from '#domains/mail/rules-delivery-failures'
+import { db, type Tx } from '#lib/db/client'
+import { type GuestMessage, Prisma } from '#lib/db/generated/client'
+import { asPrismaJson } from '#lib/db/json'
+import { audienceFilterOf } from './rules.ts'
+
+/** A message's recipient, and why they get it. A guest of the previous event has only `email` set. */
+export type MessageRecipient = {
+  email: string
+  rsvpId: string | null
+  subscriptionId: string | null
+  tagged: true | null
+  /** Whether their only reason is an unanswered invitation. */
+  unanswered: boolean
+}
+
+// SQL: the person `p` has not unsubscribed from emails about new events.
+const hasNotUnsubscribed = Prisma.sql`NOT has_unsubscribed(p."email")`
+
+// SQL: whether guest `r` attends in the mode `pool`. At a hybrid event without separate seats, guests match both modes.
+const isInPool = (pool: string | null) =>
+  pool === null
+    ? Prisma.sql`true`
+    : Prisma.sql`(SELECT CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') ELSE e."mode" END
+        FROM "Event" e WHERE e."id" = r."eventId") IN (${pool}, 'hybrid')`
+
+// SQL for the attendees of the previous event. If it had no check-ins, everyone who had a seat counts.
+const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = (SELECT previous_event_id(${eventId}::uuid))
+  UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+   WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid)) AND r."status" = 'going' AND NOT ${hasCheckIns})`
+
+// SQL for the people in an audience, with duplicates. Someone who unsubscribed is included only if they are a guest of
+// this event.
+const audienceSql = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
+  (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", 'guest' AS "reason"
+     FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+    WHERE r."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
+      AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlistSql('r')} AND 'waitlist' = ANY(${audience}))
+      AND ${isInPool(audienceFilterOf(audience, 'pool'))}
+   UNION ALL
+   SELECT p."email", NULL, NULL, 'last' FROM ${previousAttendeesSql(eventId)} c JOIN "Person" p ON p."id" = c."personId"
+    WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
+   UNION ALL
+   SELECT p."email", NULL, NULL, 'tag' FROM "Person" p
+    WHERE ${audienceFilterOf(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
+   UNION ALL
+   SELECT s."email", NULL, s."id", 'subscriber' FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL
+   UNION ALL
+   SELECT v."email", NULL, NULL, 'unanswered' FROM ${inviteesSql(eventId)} v
+    WHERE 'unanswered' = ANY(${audience}) AND v."isUnanswered")`
+
+// SQL for a message's recipients: its audience without those who were promised no emails.
+const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
+  (SELECT * FROM ${audienceSql(eventId, audience)} chosen
+    WHERE chosen."email" NOT IN (SELECT v."email" FROM ${inviteesSql(eventId)} v WHERE v."getsNoEmails")) a`
+
+/** How many people a message would go to. No one is counted twice. */
+export async function countMessageRecipients(
+  tx: Tx,
+  eventId: string | null,
+  audience: readonly string[],
+): Promise<number> {
+  const rows = await tx.$queryRaw<{ count: number }[]>`
+    SELECT count(DISTINCT a."email")::int AS count FROM ${recipientsOf(eventId, audience)}`
+  return rows[0]?.count ?? 0
+}
+
+export type TagCount = { tag: string; count: number }
+
+/** The tags that people have, each with how many of them a message would reach. */
+export async function countRecipientsByTag(): Promise<TagCount[]> {
+  return db().$queryRaw<TagCount[]>`
+    SELECT t."tag", count(*) FILTER (WHERE ${hasNotUnsubscribed})::int AS count FROM "Person" p, unnest(p."tags") t("tag")
+     WHERE p."removedAt" IS NULL GROUP BY t."tag" ORDER BY t."tag"`
+}
+
+/** The next batch of a message's recipients: those after `message.reached`, sorted by email address. */
+export async function listMessageRecipients(tx: Tx, message: GuestMessage, limit: number): Promise<MessageRecipient[]> {
+  const { eventId, audience, reached } = message
+  return tx.$queryRaw<MessageRecipient[]>`
+    SELECT a."email", min(a."rsvpId"::text) AS "rsvpId", min(a."subscriptionId"::text) AS "subscriptionId",
+           nullif(bool_or(a."reason" = 'tag') AND NOT bool_or(a."reason" = 'last'), false) AS "tagged",
+           bool_and(a."reason" = 'unanswered') AS "unanswered"
+      FROM ${recipientsOf(eventId, audience)} WHERE a."email" COLLATE "C" > ${reached ?? ''}
+     GROUP BY a."email" ORDER BY a."email" COLLATE "C" LIMIT ${limit}`
+}
+
+export async function isStillSubscribed(id: string, email: string): Promise<boolean> {
+  return (await db().subscription.count({ where: { id, email, endedAt: null } })) > 0
+}
+
+/** Finds a message, with the status of its event, and locks it until commit. */
+export async function lockMessage(
+  tx: Tx,
+  id: string,
+): Promise<(GuestMessage & { event: { status: EventStatus } | null }) | null> {
+  // An advisory lock comes first, because a new message has no row to lock yet, and may have no event row either.
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`message:${id}`}, 0))`
+  await tx.$queryRaw`SELECT "id" FROM "GuestMessage" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
+  return tx.guestMessage.findUnique({ where: { id }, include: { event: { select: { status: true } } } })
+}
+
+export async function findMessage(id: string): Promise<GuestMessage | null> {
+  return db().guestMessage.findUnique({ where: { id } })
+}
+
+export type MessageText = { subject: string; markdown: string; tree: Root; audience: string[]; sendAt: Date | null }
+
+/** Creates or updates a message, and increments its revision. The caller must hold the lock from `lockMessage`. */
+export async function saveMessage(
+  tx: Tx,
+  { id, eventId }: { id: string; eventId: string | null },
+  text: MessageText,
+  now: Date,
+): Promise<void> {
+  const data = { ...text, tree: asPrismaJson(text.tree), updatedAt: now }
+  const update = { ...data, revision: { increment: 1 } }
+  await tx.guestMessage.upsert({ where: { id }, create: { id, eventId, ...data, revision: 1 }, update })
+}
+
+export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
+  await tx.guestMessage.update({ where: { id }, data: { sendAt: null, revision: { increment: 1 } } })
+}
+
+/** Saves how far a message's sending has got. `reached` is the batch's last address, or null if no one is left. */
+export async function saveMessageSendProgress(
+  tx: Tx,
+  id: string,
+  batch: { reached: string | null; mailed: number; now: Date },
+): Promise<void> {
+  const { reached, mailed, now } = batch
+  // Clear the last recipient's address once sending is finished, so that it isn't stored longer than needed.
+  const progress = reached === null ? { reached, finishedAt: now } : { reached }
+  await tx.guestMessage.update({ where: { id }, data: { ...progress, mailed: { increment: mailed } } })
+}
+
+/** An event's latest 100 messages. If `eventId` is null, the messages about no event. */
+export async function listMessages(eventId: string | null): Promise<GuestMessage[]> {
+  return db().guestMessage.findMany({ where: { eventId }, orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }], take: 100 })
+}
+
+export type Delivery = MailErrorColumns & {
+  id: string
+  kind: string
+  recipient: string
+  sentAt: Date | null
+  droppedAt: Date | null
+  failedAt: Date | null
+  lastError: string | null
+}
+export type DeliveryCounts = { sent: number; waiting: number; failed: number; dropped: number }
+
+const emailsOf = (messageId: string) => Prisma.sql`
+  "OutgoingMail" m WHERE m."kind" = 'guest-message' AND m."payload"->>'messageId' = ${messageId} AND NOT m."payload" ? 'test'`
+
+export async function countDeliveries(messageId: string): Promise<DeliveryCounts> {
+  const rows = await db().$queryRaw<DeliveryCounts[]>`
+    SELECT count(m."sentAt")::int AS sent, count(*) FILTER (WHERE m."failedAt" IS NOT NULL)::int AS failed,
+           count(*) FILTER (WHERE m."droppedAt" IS NOT NULL)::int AS dropped,
+           count(*) FILTER (WHERE m."sentAt" IS NULL AND m."failedAt" IS NULL AND m."droppedAt" IS NULL)::int AS waiting
+      FROM ${emailsOf(messageId)}`
+  return rows[0] ?? { sent: 0, waiting: 0, failed: 0, dropped: 0 }
+}
+
+const pageSize = 50
+
+/** A page of a message’s emails: failed ones first, then unsent ones. */
+export async function listDeliveries(messageId: string, page: number): Promise<Delivery[]> {
+  return db().$queryRaw<Delivery[]>`
+    SELECT m."id", m."kind", m."recipient", m."sentAt", m."droppedAt", m."failedAt", m."lastError",
+           m."errorCause", m."errorSetting", m."errorCommand", m."errorResponse"
+      FROM ${emailsOf(messageId)}
+     ORDER BY m."failedAt" IS NULL, m."sentAt" IS NOT NULL, m."recipient", m."id"
+     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+}
+
+export function countDeliveryPages({ sent, waiting, failed, dropped }: DeliveryCounts): number {
+  return Math.max(1, Math.ceil((sent + waiting + failed + dropped) / pageSize))
+}

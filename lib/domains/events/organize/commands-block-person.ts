@@ -1,0 +1,108 @@
+import { removeRegularFromAllSeries } from '#domains/events/regulars/store'
+import { releaseRoles } from '#domains/events/roles/commands-release-and-restore'
+import { deleteInvitationsOfAddress } from '#domains/events/roles/moderators'
+import { cancelLockedRsvp } from '#domains/events/rsvp/commands'
+import { lockSeats } from '#domains/events/seats-and-waitlist/store'
+import { listActiveRsvpEventIds } from '#domains/events/seats-and-waitlist/store-rsvps'
+import * as store from '#domains/events/store'
+import { checkRoleChange, noSuchPerson } from '#domains/people/person/rules'
+import {
+  deleteSessions,
+  findImportedName,
+  lockOrCreatePersonByEmail,
+  lockOrganizers,
+  lockPerson,
+  setPersonBlocked,
+} from '#domains/people/person/store'
+import { deleteSubscriptionsOf } from '#domains/people/subscriptions/store'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import type { Person } from '#lib/db/generated/client'
+import { notify } from '#lib/realtime/notify-and-listen'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+/** Blocks a person by the id of their account or subscription. Returns the account's id. */
+export function blockPerson(actor: Actor, id: string): Promise<Result<string>> {
+  return block(actor, async (tx) => (await lockPerson(tx, id)) ?? lockOrCreateAccountOfSubscriber(tx, id))
+}
+
+/** The same for any address, also one that the site has never seen. */
+export function blockAddress(actor: Actor, email: string): Promise<Result<string>> {
+  return block(actor, (tx) => lockOrCreateAccount(tx, email))
+}
+
+/**
+ * Blocks a person: they lose their sessions, open streams, upcoming RSVPs, subscription and roles (moderator too). What
+ * they wrote stays. Idempotent. An organizer can't block themselves or the last organizer.
+ */
+async function block(actor: Actor, lockAccount: (tx: Tx) => Promise<Person | null>): Promise<Result<string>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
+
+  return transaction(async (tx) => {
+    const organizers = await lockOrganizers(tx)
+    if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can block people.'))
+
+    const person = await lockAccount(tx)
+    if (!person) return noSuchPerson()
+
+    const personId = person.id
+    if (actor.id === personId)
+      return fail('conflict', 'not-yourself', t('You can’t block yourself. Ask another organizer.'))
+    if (person.removedAt) return ok(personId)
+    const verdict = checkRoleChange(organizers, { personId, role: 'member' })
+    if (!verdict.ok) return verdict
+
+    await setPersonBlocked(tx, personId, await readDatabaseTime(tx))
+    await deleteSessions(tx, personId)
+    await deleteSubscriptionsOf(tx, [person.email])
+    await cancelUpcomingRsvpsOfPerson(tx, personId, person.email)
+    await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
+    await removeRegularFromAllSeries(tx, personId)
+    const moderated = await store.removeModeratorEverywhere(tx, personId)
+    for (const eventId of new Set([...moderated, ...(await deleteInvitationsOfAddress(tx, person.email))]))
+      await recordAuditEntry(tx, actor, {
+        act: 'moderator-released',
+        subject: 'event',
+        subjectId: eventId,
+        detail: { personId },
+      })
+    await notify(tx, 'quorum_person', personId)
+    await recordAuditEntry(tx, actor, { act: 'person-removed', subject: 'person', subjectId: personId })
+    return ok(personId)
+  })
+}
+
+async function lockOrCreateAccountOfSubscriber(tx: Tx, subscriptionId: string): Promise<Person | null> {
+  const subscription = await tx.subscription.findUnique({ where: { id: subscriptionId } })
+  return subscription && lockOrCreateAccount(tx, subscription.email)
+}
+
+/** A block is stored with an account, so an address without one gets one. */
+async function lockOrCreateAccount(tx: Tx, email: string): Promise<Person> {
+  const name = await findImportedName(tx, email)
+  return (await lockOrCreatePersonByEmail(tx, email, name ?? '')).person
+}
+
+/** Unblocks a person, as a member without moderator roles. Their canceled RSVPs stay canceled. Idempotent. */
+export async function unblockPerson(actor: Actor, personId: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
+  return transaction(async (tx) => {
+    const person = await lockPerson(tx, personId)
+    if (!person) return noSuchPerson()
+    if (!person.removedAt) return ok(null)
+    await setPersonBlocked(tx, personId, null)
+    await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
+    return ok(null)
+  })
+}
+
+/** Cancels a person's RSVPs to events that are not over. Locks the events in id order, to avoid deadlocks. */
+async function cancelUpcomingRsvpsOfPerson(tx: Tx, personId: string, to: string): Promise<void> {
+  for (const eventId of await listActiveRsvpEventIds(tx, personId)) {
+    const seats = await lockSeats(tx, eventId)
+    const rsvp = seats && (await store.findRsvp(tx, eventId, personId))
+    if (rsvp) await cancelLockedRsvp(tx, seats, rsvp, to, { byDesk: true })
+  }
+}

@@ -1,0 +1,109 @@
+import { notesAreQueued, waitingForNotes } from '#domains/events/feedback/store'
+import { readMailTopics } from '#domains/events/invitations/topics'
+import type { TopicTeaser } from '#domains/events/mail-parts/mail'
+import { readTopicsMessageOffer, topicsMessageLeadMs } from '#domains/events/messages/topics-message'
+import { hasModeratorOfferSql, missingModeratorsSql } from '#domains/events/roles/store'
+import { reminderTime } from '#domains/events/rules-reminders'
+import { publishedEvents } from '#domains/events/rules-status'
+import { awaitsApprovalSql } from '#domains/events/store-guest-state-sql'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import { prepared } from '#lib/db/prepared-statements'
+
+/** An item on the organizers' to-do list. The last three kinds are about no event. */
+export type ToDo = {
+  kind:
+    | 'approve'
+    | 'publish'
+    | 'announce'
+    | 'find-moderator'
+    | 'accept-moderator'
+    | 'notes'
+    | 'send-notes'
+    | 'send-topics'
+    | 'accept-topics'
+    | 'offers'
+    | 'reports'
+    | 'failed-mails'
+  eventId: string | null
+  title: string | null
+  count: number
+}
+
+/**
+ * The organizers' to-do list, most urgent first. Of a series, only the next event is to be published, announced or
+ * given a moderator. A `notes` item lasts 30 days. `send-notes` is for imported notes that people asked for: they are emailed only once an
+ * organizer saves them.
+ */
+export async function getToDos(actor: Actor): Promise<ToDo[]> {
+  if (!isOrganizer(actor)) return []
+  return db().$queryRaw<ToDo[]>`
+    ${prepared} WITH next AS (
+      SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "startsAt", "seriesId", "inviteDays", "inviteHeld",
+        "wantedModerators", event_is_published(e) AS "isPublished" FROM "Event" e
+       WHERE NOT event_is_canceled(e) AND "skippedFrom" IS NULL AND "startsAt" > now()
+       ORDER BY coalesce("seriesId", "id"), "startsAt")
+    SELECT kind, id AS "eventId", title, count::int FROM (
+      SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
+        FROM "Report" WHERE "closedAt" IS NULL
+      UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
+       WHERE ${awaitsApprovalSql('r')} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
+      UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
+      UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
+      UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
+       WHERE event_is_published(e) AND e."overAt" BETWEEN now() - interval '30 days' AND now()
+         AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+      UNION ALL SELECT 5, 'send-notes', e."id", e."title", e."startsAt", ${waitingForNotes}
+        FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
+       WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)
+         AND event_is_published(e) AND n."status" = 'published' AND NOT ${notesAreQueued}
+      UNION ALL SELECT 6, 'publish', "id", "title", "startsAt", 1 FROM next WHERE NOT "isPublished"
+      UNION ALL SELECT 6, 'announce', e."id", e."title", e."startsAt", 1 FROM next e
+       WHERE e."isPublished" AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
+         AND (e."inviteHeld" OR coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL)
+         AND EXISTS (SELECT 1 FROM "Subscription" WHERE "endedAt" IS NULL)
+      UNION ALL SELECT 6, CASE WHEN ${hasModeratorOfferSql} THEN 'accept-moderator' ELSE 'find-moderator' END,
+        e."id", e."title", e."startsAt", ${missingModeratorsSql} FROM next e WHERE e."isPublished"
+    ) waiting WHERE count > 0 ORDER BY rank, at, id, kind LIMIT 12`
+}
+
+/** This close to the start, an email is too late to bring anyone. */
+const topicToDosEndMs = 2 * 3_600_000
+
+/** The to-dos about the topics of events that start soon. Sending topics also accepts them, so an event has at most one. */
+export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<ToDo[]> {
+  if (!isOrganizer(actor)) return []
+
+  const soon = { gt: new Date(Date.now() + topicToDosEndMs), lte: new Date(Date.now() + topicsMessageLeadMs) }
+  const events = await db().event.findMany({
+    where: { ...publishedEvents, startsAt: soon },
+    orderBy: { startsAt: 'asc' },
+    take: 12,
+  })
+
+  const toDos = await Promise.all(events.map((event) => findTopicToDo(event, teaser)))
+  return toDos.filter((toDo) => toDo !== null)
+}
+
+async function findTopicToDo(event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
+  const about = { eventId: event.id, title: event.title }
+
+  const offer = await readTopicsMessageOffer(event, teaser)
+  if (offer.ok) return { ...about, kind: 'send-topics', count: offer.value.recipients }
+
+  const isReminderAhead = new Date() < reminderTime('day', event.startsAt) && !event.mutedReminders.includes('day')
+  if (!isReminderAhead) return null
+
+  const { newTitles } = (await readMailTopics(event, teaser)).preview
+  return newTitles.length > 0 ? { ...about, kind: 'accept-topics', count: newTitles.length } : null
+}
+
+/** The ids of those events that were announced to subscribers. Empty for everyone but organizers. */
+export async function getAnnouncedEventIds(
+  actor: Actor,
+  events: readonly { id: string }[],
+): Promise<ReadonlySet<string>> {
+  const where = { eventId: { in: isOrganizer(actor) ? events.map(({ id }) => id) : [] } }
+  return new Set((await db().announcement.findMany({ where })).map(({ eventId }) => eventId))
+}

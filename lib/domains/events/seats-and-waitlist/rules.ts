@@ -1,0 +1,197 @@
+import { checkEventAcceptsRsvps } from '#domains/events/rules'
+import type { EventStatus } from '#domains/events/rules-status'
+import type { SeatMode } from '#domains/events/schema'
+import { formatTimeInput } from '#lib/date-format'
+
+export type SeatStatus = 'going' | 'waitlisted'
+
+/** A group of seats with its own capacity and waitlist. `all` is for an event with only one group. */
+export type Pool = 'all' | SeatMode
+
+/** A party on the waitlist: a guest and their plus-ones. */
+export type WaitingParty = {
+  /** The id of the RSVP. */
+  id: string
+  pool: Pool
+  /** How many seats they need together. */
+  size: number
+  /** For a party that waits to switch between in person and online, the pool of its current seats. Otherwise null. */
+  from: Pool | null
+  /** The deadline of the party's seat offer; null if it has no offer. */
+  offeredUntil: Date | null
+}
+
+/** An event's capacity, taken seats and waitlist: everything needed to decide who gets a seat. */
+export type SeatPlan = {
+  status: EventStatus
+  startsAt: Date
+  overAt: Date
+  /** `taken` includes seats that are offered to someone. The capacity is null if seats are unlimited. */
+  pools: Readonly<Partial<Record<Pool, { capacity: number | null; taken: number }>>>
+  /** The waitlists of all pools, in order. */
+  queue: readonly WaitingParty[]
+  /** The number of RSVPs that an organizer still has to approve. They are on no waitlist. */
+  unapproved: number
+}
+
+const hourMs = 3_600_000
+
+/** The waitlist closes this many ms before the start. */
+export const waitlistClosesMs = 2 * hourMs
+
+/**
+ * What happens to a seat that becomes free now. `given`: the next party on the waitlist gets it. `offered`: from 24
+ * hours before the start, that party must accept it, since they may have other plans. `kept`: from 2 hours before the
+ * start, it stays free, since no one could come in time.
+ */
+export function freedSeatPolicyOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
+  const left = startsAt.getTime() - now.getTime()
+  if (left > 24 * hourMs) return 'given'
+  return left > waitlistClosesMs ? 'offered' : 'kept'
+}
+
+/** Whether it is between 10 PM and 8 AM. */
+function isNight(at: number, timeZone: string): boolean {
+  const time = formatTimeInput(new Date(at), timeZone)
+  return time >= '22:00' || time < '08:00'
+}
+
+/** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until the waitlist closes. */
+export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
+  // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
+  const quarter = hourMs / 4
+  let at = now.getTime()
+  for (let left = 4 * hourMs; left > 0; ) {
+    const step = quarter - (at % quarter)
+    const counted = isNight(at, timeZone) ? 0 : Math.min(step, left)
+    at += counted || step
+    left -= counted
+  }
+  return new Date(Math.min(at, startsAt.getTime() - waitlistClosesMs))
+}
+
+export function seatPoolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
+  if (!event.separateSeats) return 'all'
+  return mode === 'online' ? 'online' : 'in-person'
+}
+
+export function freeSeats(plan: Pick<SeatPlan, 'pools'>, pool: Pool): number {
+  const seats = plan.pools[pool]
+  if (!seats) return 0
+  return seats.capacity === null ? Number.POSITIVE_INFINITY : Math.max(0, seats.capacity - seats.taken)
+}
+
+/** Whether anyone has a seat or waits for one. */
+export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' | 'queue' | 'unapproved'>): boolean {
+  return queue.length + unapproved > 0 || Object.values(pools).some(({ taken }) => taken > 0)
+}
+
+/** Seats a new party if enough seats are free and no waitlisted party could take them. Otherwise waitlists it. */
+export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
+  const free = freeSeats(plan, pool)
+  const isWanted = plan.queue.some(
+    (waiting) => waiting.pool === pool && waiting.size <= free && waiting.offeredUntil === null,
+  )
+  return size <= free && !isWanted ? 'going' : 'waitlisted'
+}
+
+/** Whether an approved guest who has a seat in the room, or waits for one, would get seats online for their party now. */
+export function mayJoinOnlineInstead(
+  { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
+  rsvp: { status: string; mode: string | null; wantedMode: string | null; plusOnes: number; awaitsApproval: boolean },
+): boolean {
+  if (seatPoolOf(event, rsvp.mode) !== 'in-person' || !checkEventAcceptsRsvps(plan, now).ok) return false
+  if (rsvp.status === 'cancelled' || rsvp.awaitsApproval || rsvp.wantedMode) return false
+
+  return decideSeatStatus(plan, { pool: 'online', size: 1 + rsvp.plusOnes }) === 'going'
+}
+
+/** A copy of the seat plan with a new party added: seated, or at the end of the waitlist. */
+export function seatPlanWithNewParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
+  const seats = plan.pools[party.pool]
+  if (!seats || status === 'waitlisted') return { ...plan, queue: [...plan.queue, party] }
+  return { ...plan, pools: { ...plan.pools, [party.pool]: { ...seats, taken: seats.taken + party.size } } }
+}
+
+/** Admits several parties, one after the other. Returns those that get seats. */
+export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
+  let now = plan
+  return parties.filter((party) => {
+    const status = decideSeatStatus(now, party)
+    now = seatPlanWithNewParty(now, party, status)
+    return status === 'going'
+  })
+}
+
+/**
+ * Whether a guest who undoes a cancellation is seated or waitlisted. They are seated if enough seats are free and no
+ * waiting party fits them. In the last 2 hours, a guest who had a seat takes free seats ahead of the waitlist.
+ */
+export function statusAfterUndo(
+  { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
+  rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
+): SeatStatus {
+  if (rsvp.awaitsApproval) return 'waitlisted'
+  const party = { pool: seatPoolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
+  const mayReclaimSeat = rsvp.cancelledFrom === 'going' && freedSeatPolicyOf(plan.startsAt, now) === 'kept'
+  return mayReclaimSeat && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
+}
+
+/** The changes to make to the waitlist now. Each list is in waitlist order. */
+export type WaitlistMoves = {
+  /** Parties that get their seats. */
+  seated: readonly WaitingParty[]
+  /** Parties whose seats are held until they accept or the offer expires. */
+  offered: readonly WaitingParty[]
+  expired: readonly WaitingParty[]
+}
+
+/**
+ * Decides who on the waitlist gets a seat or an offer now: always the first party that fits the free seats. `asking`
+ * lists the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is closed.
+ */
+export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
+  const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
+  if (!checkEventAcceptsRsvps(plan, now).ok) return moves
+  const stage = freedSeatPolicyOf(plan.startsAt, now)
+  const taken = new Map(Object.entries(plan.pools).map(([pool, seats]) => [pool, seats.taken]))
+  const take = (pool: Pool, size: number) => taken.set(pool, (taken.get(pool) ?? 0) + size)
+  const fits = ({ pool, size }: WaitingParty) =>
+    size <= (plan.pools[pool]?.capacity ?? Number.POSITIVE_INFINITY) - (taken.get(pool) ?? 0)
+  const waiting = new Set(plan.queue)
+  const seat = (one: WaitingParty) => {
+    waiting.delete(one)
+    moves.seated.push(one)
+    if (one.offeredUntil === null) take(one.pool, one.size)
+    if (one.from !== null) take(one.from, -one.size)
+  }
+  for (const one of plan.queue) {
+    const asks = asking.includes(one.id)
+    if (one.offeredUntil === null) {
+      if (asks && fits(one)) seat(one)
+    } else if (asks || stage === 'given') seat(one)
+    else {
+      waiting.delete(one)
+      if (one.offeredUntil > now) continue
+      moves.expired.push(one)
+      take(one.pool, -one.size)
+    }
+  }
+  const next = () => {
+    for (const one of waiting) {
+      if (!fits(one)) continue
+      if (stage === 'given') {
+        seat(one)
+        // The seats that this party gave up may fit someone earlier on the waitlist, so start over.
+        if (one.from !== null) return true
+      } else {
+        waiting.delete(one)
+        moves.offered.push(one)
+        take(one.pool, one.size)
+      }
+    }
+    return false
+  }
+  if (stage !== 'kept') while (next());
+  return moves
+}

@@ -1,0 +1,109 @@
+import type { SeatMode } from '#domains/events/schema'
+import type { Pools } from '#domains/events/view'
+import {
+  cityOfTimeZone,
+  formatTime,
+  formatUpcomingDay,
+  type HourCycle,
+  shortZoneName,
+  zonesShowSameTime,
+} from '#lib/date-format'
+import { t } from '#lib/translation/t'
+
+type Seats = {
+  going: number
+  capacity: number | null
+  offered?: number
+  waiting?: number
+  plusOnes?: number
+  pools?: Pools | null
+}
+
+/** An event's seat counts as a list: one each for in person and online if it has separate seats, otherwise just one. */
+const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
+
+export function peopleCountText(count: number): string {
+  return t('{count, plural, one {# person} other {# people}}', { count })
+}
+
+/** A count such as "1 RSVP" or "12 RSVPs". Past events show it if their attendance wasn't counted. */
+export function rsvpCountText(count: number): string {
+  return t('{count, plural, one {# RSVP} other {# RSVPs}}', { count })
+}
+
+export function seats(count: number): string {
+  return t('{count, plural, one {# seat} other {# seats}}', { count })
+}
+
+/**
+ * Whether the next RSVP goes on the waitlist, in person and online. In the last 2 hours the waitlist doesn't move, so
+ * seats can be free and still go to no newcomer: see `decideSeatStatus`.
+ */
+export function isFull(seats: Seats): boolean {
+  const largestParty = 1 + (seats.plusOnes ?? Number.POSITIVE_INFINITY)
+
+  return poolsOf(seats).every(({ going, capacity, offered = 0, waiting = 0 }) => {
+    if (capacity === null) return false
+
+    const free = capacity - going - offered
+    const withoutOffer = waiting - offered
+    // The sizes of the waiting parties aren't known here, so this is true only if one of them must fit.
+    const isWanted = withoutOffer > 0 && Math.min(withoutOffer, largestParty) <= free
+
+    return free <= 0 || isWanted
+  })
+}
+
+/** The number of free seats; null if they are unlimited. */
+export function freeSeatCount(seats: Seats): number | null {
+  const free = poolsOf(seats).map(({ going, capacity, offered = 0 }) =>
+    capacity === null ? null : Math.max(0, capacity - going - offered),
+  )
+  return free.reduce((sum, one) => (sum === null || one === null ? null : sum + one), 0)
+}
+
+/** A label such as "12 going" or "4 of 20 seats taken". If the capacity was cut below the guests: "3 going, 1 seat". */
+export function seatsTakenLabel({ going, capacity }: Seats): string {
+  if (capacity === null) return t('{count} going', { count: going })
+  return going > capacity
+    ? t('{going} going, {capacity, plural, one {# seat} other {# seats}}', { going, capacity })
+    : t('{going} of {capacity, plural, one {# seat} other {# seats}} taken', { going, capacity })
+}
+
+/** A label such as "16 seats left" or "Full", or "12 going" if seats are unlimited. */
+export function seatsLeftLabel(event: Seats): string {
+  const free = freeSeatCount(event)
+  if (free === null) return t('{count} going', { count: event.going })
+  return free === 0 ? t('Full') : t('{count, plural, one {# seat left} other {# seats left}}', { count: free })
+}
+
+/** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
+export function seatsLeftLabelOrEmpty(event: Seats): string {
+  return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
+}
+
+export const waitlistExplanation = () =>
+  t(
+    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.',
+  )
+
+export function seatsOpenedUpText(count: number, mode: SeatMode | null): string {
+  if (!mode) return t('{count, plural, one {A seat opened up for you.} other {# seats opened up for you.}}', { count })
+  return mode === 'online'
+    ? t('{count, plural, one {An online seat opened up for you.} other {# online seats opened up for you.}}', { count })
+    : t('{count, plural, one {An in-person seat opened up for you.} other {# in-person seats opened up for you.}}', {
+        count,
+      })
+}
+
+/** Formats a deadline in the event's time zone, and adds the reader's local time in parentheses if it differs. */
+export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
+  const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
+  const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
+  if (readerZone === null || zonesShowSameTime(until, timeZone, readerZone)) return here
+  return t('{time} ({localTime} in {city})', {
+    time: here,
+    localTime: timeIn(readerZone),
+    city: cityOfTimeZone(readerZone),
+  })
+}

@@ -1,0 +1,152 @@
+import { computeChangeConsequences } from '#domains/events/changes/commands'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#domains/events/changes/commands-compute-changes'
+import type { Change } from '#domains/events/changes/rules'
+import { isSkippedOrCanceled } from '#domains/events/recurrence/rules'
+import {
+  addDays,
+  mapOldToNewDates,
+  scheduleOf,
+  seriesDateInWeekOrMonth,
+} from '#domains/events/recurrence/rules-event-dates'
+import {
+  applySeriesSettings,
+  findChangedSettings,
+  formatSettingNames,
+  settingGroupsOf,
+} from '#domains/events/recurrence/rules-inherited-settings'
+import * as store from '#domains/events/recurrence/store'
+import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings } from '#domains/events/rules-event-row'
+import { recurrenceDays } from '#lib/calendar/recurrence'
+import { localDateOf } from '#lib/dates'
+import type { Tx } from '#lib/db/client'
+import type { Series } from '#lib/db/generated/client'
+import { ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { missingSeriesDatesOf } from './commands-create-events.ts'
+import { computePrivacyChanges } from './commands-privacy.ts'
+import type { PrivacyChange } from './rules-privacy.ts'
+import type { SeriesInput } from './schema.ts'
+import { listLaterDateIds } from './store-privacy.ts'
+import type { SeriesPlan } from './view.ts'
+
+/** How far ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes. */
+const clockChangeCheckDays = 2 * 366
+
+export const allDatesPassed = () =>
+  wrongField('until', t('All dates of this series have passed. Choose a later last date.'))
+
+/**
+ * Validates a series' form and converts it to a database row. The row's `firstDate` must be a date of the recurrence
+ * rule, since "every second week" counts from it.
+ */
+export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
+  const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
+  const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
+  const schedule = scheduleOf({ repeat, weekday, until }, from, saved)
+  const { rule, firstDate } = schedule
+  if (!seriesDateInWeekOrMonth(schedule, firstDate))
+    return wrongField('until', t('The series has no date before it ends. Choose a later last date.'))
+  const today = localDateOf(new Date(), fields.timeZone)
+  let last: string | undefined
+  for (const date of recurrenceDays(rule, firstDate)) {
+    if (date < today) continue
+    last ??= addDays(date, clockChangeCheckDays)
+    if (date > last) break
+    const refusal = checkDaylightSavingTimes({ ...fields, date })
+    if (refusal) return refusal
+  }
+  const event = eventRowFromInput({ ...fields, date: firstDate, links: [] })
+  if (!event.ok) return event
+  const { inviteDays = saved?.inviteDays ?? null } = input
+  return ok({ ...fields, inviteDays, quietSince: null, summary: event.value.summary, ...schedule })
+}
+
+export type SeriesChanges = {
+  changes: Change[]
+  /** The events that remain after the edit, with their new `seriesDate`, start and end. */
+  events: store.Occurrence[]
+  skipped: string[]
+  /** Deletions of events whose week or month has no date under the edited recurrence rule. */
+  removed: Change[]
+  /** How many events have no date under the edited rule but can't be deleted, and so stay. */
+  kept: number
+  exceptions: SeriesPlan['exceptions']
+  /** The new privacy of the events that haven't begun, also of skipped and canceled ones. */
+  privacy: PrivacyChange[]
+}
+
+export const emptySeriesChanges = (): SeriesChanges => ({
+  changes: [],
+  events: [],
+  skipped: [],
+  removed: [],
+  kept: 0,
+  exceptions: [],
+  privacy: [],
+})
+
+/**
+ * Computes how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
+ * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
+ * restored, except for privacy.
+ */
+export async function computeSeriesEventChanges(
+  tx: Tx,
+  series: Series,
+  next: store.SeriesRow,
+  now: Date,
+): Promise<Result<SeriesChanges>> {
+  const events = await store.listOccurrences(tx, series.id)
+  const { upcoming = [], settled = [] } = Object.groupBy(events, (event) =>
+    !isSkippedOrCanceled(event) && event.startsAt > now ? 'upcoming' : 'settled',
+  )
+  const daysIn = (some: store.Occurrence[]) => some.map(({ seriesDate }) => seriesDate)
+  const isMoved = series.rule !== next.rule || series.firstDate !== next.firstDate
+  const moves = isMoved
+    ? mapOldToNewDates(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped])
+    : null
+  const moved = (day: string) => moves?.get(day) ?? day
+  const changedSettings = findChangedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
+  const titles = await listTitlesWithSamePrefix(tx, next.title)
+  const laterIds = await listLaterDateIds(tx, series.id, now)
+  const privacy = await computePrivacyChanges(tx, series, next, laterIds)
+  const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved), privacy }
+  plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
+  for (const event of upcoming) {
+    const { id } = event
+    if (moves && !moves.has(event.seriesDate)) {
+      const deletion = { event, removal: 'edit-series' } as const
+      if (!(await computeChangeConsequences(tx, null, deletion, now)).refusal) {
+        plan.removed.push(deletion)
+        continue
+      }
+      plan.kept += 1
+    }
+    const seriesDate = moved(event.seriesDate)
+    const { row, keeps } = applySeriesSettings(event, next, seriesDate, now, titles)
+    if (!row.ok) return row
+    const { title, startsAt, endsAt, timeZone } = row.value
+    const isChanged = findChangedSettings(event, row.value).length > 0
+    if (isChanged) plan.changes.push({ event, row: row.value })
+    const ownPrivacy = privacy.find((change) => change.id === id)?.keeps ?? []
+    const own = [...keeps, ...ownPrivacy]
+    if (ownPrivacy.length > 0 || keeps.some((name) => isChanged || changedSettings.includes(name)))
+      plan.exceptions.push({
+        id,
+        title,
+        startsAt: startsAt.toISOString(),
+        timeZone,
+        keeps: settingGroupsOf(own),
+        ownSettings: own,
+        ownSettingsText: formatSettingNames(own),
+      })
+    plan.events.push({ ...event, seriesDate, startsAt, endsAt })
+  }
+  const edited = { ...series, ...next, skipped: plan.skipped }
+  const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
+    changes: plan.changes,
+    removed: plan.removed.map(({ event }) => event.id),
+    days: missingSeriesDatesOf(edited, plan.events, now),
+  })
+  return ok({ ...plan, changes })
+}

@@ -1,0 +1,156 @@
+import { applyChanges, longTransaction } from '#domains/events/changes/commands'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#domains/events/changes/commands-compute-changes'
+import { saveCoverAndVenue } from '#domains/events/changes/cover-venue'
+import type { Choices } from '#domains/events/changes/schema'
+import type { CoverAndVenue } from '#domains/events/changes/schema-cover-venue'
+import { startDueAnnouncements } from '#domains/events/invitations/commands'
+import { findCover } from '#domains/events/pictures/store'
+import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
+import { seriesDateInWeekOrMonth } from '#domains/events/recurrence/rules-event-dates'
+import { applySeriesSettings } from '#domains/events/recurrence/rules-inherited-settings'
+import * as store from '#domains/events/recurrence/store'
+import { setSeriesOwnerIfNone } from '#domains/events/roles/store-organizers'
+import { noSuchSeries } from '#domains/events/rules'
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
+import { createMissingSeriesEvents } from './commands-create-events.ts'
+import { readPrivacyOfNewSeries } from './commands-privacy.ts'
+import type { SeriesInput } from './schema.ts'
+import { lockBoardsOfLaterDates, saveDatePrivacy } from './store-privacy.ts'
+
+/** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
+export async function createSeries(
+  actor: Actor,
+  input: SeriesInput,
+  copyOf?: string,
+  extras?: CoverAndVenue,
+): Promise<Result<{ id: string }>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  const row = toSeriesRow(input)
+  if (!row.ok) return row
+  return runTransactionOrRollBack(async (tx) => {
+    const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
+    const privacy = await readPrivacyOfNewSeries(tx, copyOf)
+    const series = await store.createSeries(tx, { ...privacy, ...row.value, ...cover, id: newId() })
+    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx))
+    if (made.length === 0) return allDatesPassed()
+    await setSeriesOwnerIfNone(tx, series.id, actor)
+    await startDueAnnouncements(tx, { seriesId: series.id })
+    await recordAuditEntry(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
+    const saved = await saveCoverAndVenue(tx, { of: 'series', id: series.id }, input, extras)
+    return saved.ok ? ok({ id: series.id }) : saved
+  })
+}
+
+/**
+ * Saves an edit, unless the series was edited since `revision`. Upcoming events change too, except for settings that were
+ * edited on a single event. Each guest gets one email. RSVPs and topics stay.
+ */
+export async function editSeries(
+  actor: Actor,
+  id: string,
+  revision: number,
+  input: SeriesInput,
+  choices?: Choices,
+  extras?: CoverAndVenue,
+): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  return runTransactionOrRollBack<null>(async (tx) => {
+    const locked = await store.lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+    const { series, now } = locked
+    if (series.revision !== revision) return editConflict(t('Someone else just saved this series.'))
+    const next = toSeriesRow(input, series)
+    if (!next.ok) return next
+    await lockBoardsOfLaterDates(tx, id, now)
+    const plan = await computeSeriesEventChanges(tx, series, next.value, now)
+    if (!plan.ok) return plan
+    const { changes, events, removed, skipped, privacy } = plan.value
+    for (const change of privacy) await saveDatePrivacy(tx, change)
+    await applyChanges(tx, actor, removed)
+    await store.setSeriesDateOfEvents(tx, events)
+    await applyChanges(tx, actor, changes, choices)
+    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
+    await setSeriesOwnerIfNone(tx, id, actor)
+    await startDueAnnouncements(tx, { seriesId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
+    return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
+  }, longTransaction)
+}
+
+/**
+ * Skips a date of a series by hiding its event, whose content is kept. Refused if people are involved in the event,
+ * such as by an RSVP. Idempotent.
+ */
+export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  return transaction(async (tx) => {
+    const locked = await store.lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+    const { series, now } = locked
+    const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
+    if (series.skipped.includes(date) || event?.skippedFrom) return ok(null)
+    if (!event && seriesDateInWeekOrMonth(series, date) !== date)
+      return wrongField('date', t('The series has no event on that date.'))
+    if (event && event.startsAt <= now) return fail('conflict', 'event-begun', t('This event has already started.'))
+    const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
+    if (plan?.refusal) return { ok: false, failure: plan.refusal }
+    await createMissingSeriesEvents(
+      tx,
+      event ? series : await store.setSkippedDates(tx, id, [...series.skipped, date]),
+      now,
+    )
+    await recordAuditEntry(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
+    return ok(null)
+  })
+}
+
+/**
+ * Restores a skipped date of a series. Its hidden event gets back its old status, plus any edits made to the series
+ * meanwhile. If the date has no event, it gets one like any other date. Idempotent.
+ */
+export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  return transaction(async (tx) => {
+    const locked = await store.lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+    const { series, now } = locked
+    const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
+    if (!series.skipped.includes(date) && !event?.skippedFrom) return ok(null)
+    if (event?.skippedFrom) {
+      const { row } = applySeriesSettings(event, series, date, now, await listTitlesWithSamePrefix(tx, series.title))
+      if (!row.ok) return row
+      if (row.value.startsAt <= now) return fail('conflict', 'event-begun', t('That date has passed.'))
+      const restored = { event, row: row.value, status: event.skippedFrom }
+      await applyChanges(tx, actor, (await computeSeriesTitleNumbers(tx, series, now, { changes: [restored] })).changes)
+    }
+    const rest = series.skipped.filter((other) => other !== date)
+    await createMissingSeriesEvents(tx, await store.setSkippedDates(tx, id, rest), now)
+    await recordAuditEntry(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
+    return ok(null)
+  })
+}
+
+/** Publishes the upcoming drafts of a series. Idempotent. */
+export async function publishSeriesDrafts(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  return transaction(async (tx) => {
+    const locked = await store.lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+    const drafts = (await store.listOccurrences(tx, id)).filter(
+      ({ status, skippedFrom, overAt }) => status === 'draft' && !skippedFrom && overAt > locked.now,
+    )
+    await applyChanges(
+      tx,
+      actor,
+      drafts.map((event) => ({ event, status: 'published' })),
+    )
+    await startDueAnnouncements(tx, { seriesId: id })
+    return ok(null)
+  })
+}

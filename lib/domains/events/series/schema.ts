@@ -1,0 +1,88 @@
+import { z } from 'zod'
+import { type Choices, choiceFields, emailChoices } from '#domains/events/changes/schema'
+import { inviteDays } from '#domains/events/invitations/schema'
+import { maxEventsAhead, repeats, weekdays } from '#domains/events/recurrence/rules'
+import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#domains/events/schema'
+import { yesOrNo } from '#domains/events/schema-settings'
+import { boardRules } from '#domains/site/schema-board-defaults'
+import { isValidDateString } from '#lib/dates'
+import { id, optional, revisionNumber } from '#lib/text'
+import { tLater } from '#lib/translation/t'
+
+const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })
+const aheadError = tLater('Enter a number from 1 to {max}.', { max: maxEventsAhead })
+
+/** The schemas of a series' privacy settings in answers and exports. */
+export const seriesPrivacyFields = boardRules.pick({ chathamHouse: true, notesHidden: true, admission: true })
+
+const privacyFlag = (name: 'chathamHouse' | 'notesHidden') =>
+  yesOrNo(tLater('Choose yes or no.'))
+    .exactOptional()
+    .describe(seriesPrivacyFields.shape[name].description ?? '')
+
+const seriesFields = eventFields.omit({ date: true, links: true }).extend({
+  repeat: z.enum(repeats, { error: tLater('Choose how often it repeats.') }),
+  weekday: z.enum(weekdays, { error: tLater('Choose a day of the week.') }),
+  from: z
+    .string({ error: tLater('The date is missing.') })
+    .min(1, { error: tLater('The date is missing.'), abort: true })
+    .pipe(day),
+  until: optional(day),
+  ahead: z.coerce
+    .number({ error: aheadError })
+    .int({ error: aheadError })
+    .min(1, { error: aheadError })
+    .max(maxEventsAhead, { error: aheadError }),
+  publishes: z.union([z.boolean(), z.stringbool()], { error: tLater('Choose how new events start.') }),
+  inviteDays,
+  chathamHouse: privacyFlag('chathamHouse'),
+  notesHidden: privacyFlag('notesHidden'),
+  admission: seriesPrivacyFields.shape.admission.exactOptional(),
+})
+
+/** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */
+function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
+  return z.preprocess(
+    withoutUnusedFields,
+    fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
+      path: ['until'],
+      error: tLater('The last date has to be after the first.'),
+    }),
+  )
+}
+
+export const seriesBody = withCrossFieldChecks(seriesFields)
+export type SeriesInput = z.output<typeof seriesBody>
+
+export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) })
+
+export const seriesDateBody = z.object({ id, date: day })
+
+/** A new series in the API. It gets the cover picture of the event `copyOf`, and its privacy unless that is sent. */
+export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
+
+export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
+
+/** The API's body to preview a series. With an `id`, it previews an edit of that series. */
+export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: optional(id) }))
+
+export const seriesDateActionBody = z.object({
+  date: day,
+  action: z.enum(['skip', 'restore'], { error: tLater('Choose to skip the date or to restore it.') }),
+})
+
+/** Ends a series after the date `after`, or now if there is none. */
+export const seriesEndBody = cancelBody.extend({ after: optional(day), ...emailChoices })
+export type SeriesEnd = { reason: string; after?: string | undefined } & Pick<Choices, keyof typeof emailChoices>
+
+/** Without a `reason`, guests read that the group is taking a break. */
+export const seriesBreakBody = z.object({ reason: optional(cancelBody.shape.reason), ...emailChoices })
+export type SeriesBreak = Partial<z.output<typeof seriesBreakBody>>
+
+export const seriesStatusBody = z.discriminatedUnion('action', [
+  seriesEndBody.extend({ action: z.literal('end') }),
+  z.object({ action: z.literal('delete') }),
+  seriesBreakBody.extend({ action: z.literal('take-break') }),
+  z.object({ action: z.literal('resume') }),
+  z.object({ action: z.literal('carry-on') }),
+])

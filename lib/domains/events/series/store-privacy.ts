@@ -1,0 +1,52 @@
+import { createBoardIfMissing } from '#domains/events/store-create-board'
+import type { Tx } from '#lib/db/client'
+import { notify } from '#lib/realtime/notify-and-listen'
+import type { DatePrivacy, PrivacyChange } from './rules-privacy.ts'
+
+/** The privacy of these events. Topics count even if they still wait in an RSVP, and so do a board's notes. */
+export async function listDatePrivacy(tx: Tx, ids: readonly string[]): Promise<DatePrivacy[]> {
+  return tx.$queryRaw`
+    SELECT e."id", e."seriesPrivacy" AS "given", b."id" IS NOT NULL AS "hasBoard",
+           jsonb_build_object('chathamHouse', e."chathamHouse", 'notesHidden', e."notesHidden",
+             'admission', coalesce(b."admission", s."admission", 'guests')) AS "privacy",
+           EXISTS (SELECT FROM "Topic" WHERE "boardId" = e."id") OR EXISTS (SELECT FROM "Line" WHERE "boardId" = e."id")
+             OR EXISTS (SELECT FROM "Rsvp" WHERE "eventId" = e."id" AND "heldTopics" <> '{}')
+             OR EXISTS (SELECT FROM "RsvpRequest" WHERE "eventId" = e."id" AND "topic" <> '') AS "hasTopics"
+      FROM "Event" e LEFT JOIN "Board" b USING ("id") LEFT JOIN "Site" s ON true
+     WHERE e."id" = ANY (${[...ids]}::uuid[])`
+}
+
+/**
+ * The dates of a series that haven't begun. A canceled, skipped or draft date may be postponed after its day has passed,
+ * so it counts unless it has notes.
+ */
+export async function listLaterDateIds(tx: Tx, seriesId: string, now: Date): Promise<string[]> {
+  const dates = await tx.$queryRaw<{ id: string }[]>`
+    SELECT e."id" FROM "Event" e
+     WHERE e."seriesId" = ${seriesId}::uuid AND e."seriesDate" IS NOT NULL
+       AND (e."startsAt" > ${now}
+            OR NOT (event_is_published(e) OR EXISTS (SELECT FROM "Notes" WHERE "eventId" = e."id")))`
+  return dates.map(({ id }) => id)
+}
+
+/** Locks the boards of those dates, so that no topic arrives while their privacy changes. */
+export async function lockBoardsOfLaterDates(tx: Tx, seriesId: string, now: Date): Promise<void> {
+  const ids = await listLaterDateIds(tx, seriesId, now)
+  await tx.$executeRaw`SELECT FROM "Board" WHERE "id" = ANY (${ids}::uuid[]) ORDER BY "id" FOR NO KEY UPDATE`
+}
+
+/** The caller must hold the locks of the event and its board. */
+export async function saveDatePrivacy(
+  tx: Tx,
+  { id, privacy, given }: Pick<PrivacyChange, 'id' | 'privacy' | 'given'>,
+): Promise<void> {
+  const { chathamHouse, notesHidden, admission } = privacy
+  await tx.event.update({ where: { id }, data: { chathamHouse, notesHidden, seriesPrivacy: given } })
+
+  // Without a board, the site's default would decide who can join.
+  if (given.admission !== 'guests') await createBoardIfMissing(tx, id, true)
+
+  // The new version makes every process read the board again.
+  await tx.board.updateMany({ where: { id }, data: { admission, version: { increment: 1 } } })
+  await notify(tx, 'quorum_board', id)
+}

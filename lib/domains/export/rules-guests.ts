@@ -1,0 +1,107 @@
+import type { ManagedGuest } from '#domains/events/guests/view'
+import type { RsvpState } from '#domains/events/rules-guest-state'
+import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#domains/events/rules-rsvp-questions'
+import { t } from '#lib/translation/t'
+import { spreadsheetTime } from './rules-csv.ts'
+
+// Not translated in this file: the columns and states, which imports read.
+
+export const rsvpStateLabels: Record<RsvpState, string> = {
+  going: 'going',
+  offered: 'offered',
+  waitlisted: 'waitlist',
+  'to-approve': 'to approve',
+  cancelled: 'canceled',
+  declined: 'declined',
+  removed: 'removed',
+  blocked: 'blocked',
+}
+
+const fixedColumns = [
+  'name',
+  'email',
+  'status',
+  'joins',
+  'brings',
+  'RSVP’d at (UTC)',
+  'checked in at (UTC)',
+  'answers',
+  'state',
+]
+
+const shortColumns = ['name', 'email', 'state', 'joins', 'brings', 'RSVP’d at (UTC)', 'checked in at (UTC)']
+
+const noRsvp = 'no RSVP'
+
+/** An event's guests, and those who came without an RSVP or email address. */
+export type GuestList = {
+  questions: readonly Question[]
+  guests: readonly ManagedGuest[]
+  walkIns: readonly { name: string; cameAt: Date }[]
+}
+
+/** One column for each current question of the event, then one for each withdrawn question that has an answer. */
+function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
+  const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
+  const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasCurrentOrFormerText(one, text)))
+  // Rebuild missing questions from their answers: earlier releases kept a withdrawn question's answers, but not the
+  // question itself.
+  const forgotten = read
+    .filter((text) => !known.some((one) => hasCurrentOrFormerText(one, text)))
+    .map((text) => ({ text, choices: [], formerTexts: [], withdrawn: true }))
+  const columns = new Map<string, Question>()
+  for (const question of [...known, ...forgotten]) {
+    let name = question.text
+    while (fixedColumns.includes(name) || columns.has(name)) name += ' (question)'
+    columns.set(name, question)
+  }
+  return columns
+}
+
+/** The cell for a guest's answer. If the question was reworded since, the cell quotes the wording the guest saw. */
+function answerCell(question: Question, answers: readonly Answer[]): string {
+  const given = answerTo(question, answers)
+  if (!given) return ''
+  return given.question === question.text
+    ? given.answer
+    : t('{answer} (asked as “{question}”)', { answer: given.answer, question: given.question })
+}
+
+/** The spreadsheet rows of a guest list: one per RSVP, then one per walk-in. */
+export function guestRows(list: GuestList): Record<string, unknown>[] {
+  const { guests, walkIns } = list
+  const columns = [...questionColumns(list)]
+  const cellsOf = (answers: readonly Answer[]) =>
+    Object.fromEntries(columns.map(([name, question]) => [name, answerCell(question, answers)]))
+  const listed = guests.map(({ name, email, status, state, mode, plusOnes, answers, askedAt, cameAt }) => ({
+    name,
+    email,
+    // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
+    status: rsvpStateLabels[state === 'to-approve' ? state : status],
+    state: rsvpStateLabels[state],
+    joins: mode ?? '',
+    brings: plusOnes,
+    answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
+    'checked in at (UTC)': cameAt && spreadsheetTime(cameAt),
+    'RSVP’d at (UTC)': spreadsheetTime(askedAt),
+    ...cellsOf(answers),
+  }))
+  const others = walkIns.map(({ name, cameAt }) => ({
+    name,
+    status: noRsvp,
+    state: rsvpStateLabels.going,
+    ...cellsOf([]),
+    'checked in at (UTC)': spreadsheetTime(cameAt),
+  }))
+  return [...listed, ...others]
+}
+
+/** Which columns to export. `short` omits redundant ones, for human readers; other programs rely on `all`. */
+export type GuestColumns = 'all' | 'short'
+
+export function guestListRowsAndColumns(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
+  const rows = guestRows(list)
+  const questions = [...questionColumns(list).keys()]
+  if (which === 'all') return [rows, [...fixedColumns, ...questions]]
+  return [rows.map((row) => (row.status === noRsvp ? { ...row, state: noRsvp } : row)), [...shortColumns, ...questions]]
+}

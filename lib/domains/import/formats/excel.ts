@@ -1,0 +1,60 @@
+import { unzipSync } from 'fflate'
+import readExcelFile from 'read-excel-file/node'
+import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
+import { saveAsAdvice } from '#domains/import/view'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+export type Sheet = { name: string; rows: Row[] }
+
+const maxUnpacked = 120 * 1024 * 1024
+const maxCells = 10_000_000
+
+export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
+  try {
+    const size = checkWorkbookSize(bytes)
+    if (!size.ok) return size
+    const sheets = await readExcelFile(bytes)
+    return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(toRowUnlessEmpty) })))
+  } catch {
+    return unreadableFileError(`${t('This file is damaged, or isn’t an Excel workbook.')} ${saveAsAdvice()}`)
+  }
+}
+
+function toRowUnlessEmpty(values: readonly unknown[], at: number): Row[] {
+  const cells = values.map((value) => String((value instanceof Date ? value.toJSON() : value) ?? '').trim())
+  return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
+}
+
+/** Refuses a workbook that is too large. The Excel parser has no limits, and would unpack and fill every sheet. */
+function checkWorkbookSize(bytes: Buffer): Result<null> {
+  let unpacked = 0
+  const sheets = unzipSync(bytes, {
+    filter: ({ name, originalSize }) => {
+      unpacked += originalSize
+      return unpacked <= maxUnpacked && name.includes('worksheets/')
+    },
+  })
+  let cells = 0
+  for (const sheet of Object.values(sheets)) {
+    let [width, height] = [0, 0]
+    const found = new TextDecoder().decode(sheet).matchAll(/ r="([A-Z]{1,3})(\d{1,9})"([^<>]{0,80})>/g)
+    for (const [, letters = '', row, rest] of found) {
+      const isEmpty = rest?.endsWith('/')
+      if (!isEmpty && Number(row) > maxRowsRead) return tooManyRowsError()
+      const column = [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
+      width = Math.max(width, column)
+      height = Math.max(height, Number(row))
+    }
+    cells += width * height
+  }
+  return unpacked > maxUnpacked || cells > maxCells
+    ? fail(
+        'too-large',
+        'list-too-large',
+        t(
+          'This workbook is too large: over 10 million cells, or 120 MB unpacked. Save the sheet with your list as CSV.',
+        ),
+      )
+    : ok(null)
+}

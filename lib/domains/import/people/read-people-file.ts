@@ -1,0 +1,74 @@
+import { decodeText } from '#domains/import/files/decode-text'
+import { readCsv } from '#domains/import/formats/csv'
+import { readExcel, type Sheet } from '#domains/import/formats/excel'
+import { looksLikeEmail, maxBy, unreadableFileError } from '#domains/import/rules-table-rows'
+import { saveAsAdvice, unsupportedFormatMessage } from '#domains/import/view'
+import { paths } from '#lib/paths'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/wording'
+import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
+import { undecidedStatusWarning } from './rules.ts'
+import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'
+
+/** The people in a file. `warnings` are about the whole file. */
+type PeopleFile = { people: PeopleList; warnings: string[] }
+
+/** Reads a list of people. The format is detected from the content, since file names often mislead. */
+export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<PeopleFile>> {
+  const isZip = bytes.toString('hex', 0, 4) === '504b0304'
+  const warnings: string[] = []
+  const read = await (isZip ? readPeopleWorkbook : readPeopleText)(bytes, options, warnings)
+  if (!read.ok) return read
+  const people = read.value
+  const { entries } = people
+  const undecided = undecidedStatusWarning(entries, people.statusColumns)
+  if (options.columns?.email !== undefined || entries.some(({ email }) => email))
+    return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
+  const typo = entries.find(({ hasTypo }) => hasTypo)
+  const advice = typo
+    ? withLabel(t('Line {line}', { line: typo.line }), typo.note)
+    : t('If your old service doesn’t export them, put a link to this site’s {path} page in your last email there.', {
+        path: paths.subscribe(),
+      })
+  return fail('invalid', 'no-addresses', `${t('We found no email addresses.')} ${advice}`)
+}
+
+async function readPeopleWorkbook(
+  bytes: Buffer,
+  options: ListOptions,
+  warnings: string[],
+): Promise<Result<PeopleList>> {
+  const sheets = await readExcel(bytes)
+  if (!sheets.ok) return sheets
+  const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
+  const chosen = maxBy(sheets.value, addressesIn)
+  for (const other of sheets.value.filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0))
+    warnings.push(
+      t('We read only the sheet “{sheet}”. To import “{otherSheet}”, save it as its own file.', {
+        sheet: chosen?.name ?? '',
+        otherSheet: other.name,
+      }),
+    )
+  return peopleFromTable(chosen?.rows ?? [], options, warnings)
+}
+
+/** PDF, RTF, HTML, XML, JSON, vCard and iCalendar files can hold addresses, but are not lists of people. */
+const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
+
+async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: string[]): Promise<Result<PeopleList>> {
+  if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
+    return unreadableFileError(
+      `${t('This is an old Excel file or Word file, or it has a password.')} ${saveAsAdvice()}`,
+    )
+  const text = await decodeText(bytes, (message) => warnings.push(message))
+  if (text === null) return unreadableFileError(`${t('This file has bytes that aren’t text.')} ${saveAsAdvice()}`)
+  if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage())
+  const rows = await readCsv(text)
+  if (!rows.ok) return rows
+  const header = findHeader(rows.value)
+  if ((header?.cells.length ?? 0) > 1 || isHeaderlessTable(rows.value))
+    return peopleFromTable(rows.value, options, warnings)
+  const belowHeader = text.split('\n').fill('', 0, header?.line ?? 0)
+  return peopleFromText(belowHeader.join('\n'), options)
+}

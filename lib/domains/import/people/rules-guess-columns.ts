@@ -1,0 +1,102 @@
+import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#domains/import/rules-table-rows'
+import type { Columns } from '#domains/import/view'
+import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
+
+// Not translated in this file: words to look for, in many languages.
+
+const emailWords = parseNormalizedWordList(
+  'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
+)
+
+const headerWords = {
+  email: parseNormalizedWordList('email, email address, e-mail-adresse, adresse e-mail, correo electrónico'),
+  name: parseNormalizedWordList(`name, full name, display name, first and last name, vor- und nachname, nom, nom complet, nombre,
+    nombre completo, nombre y apellidos, nome, nome completo, naam, namn, navn, nimi, imię i nazwisko, ad soyad, имя, фио,
+    名前, お名前, 氏名, 姓名, 이름, الاسم, नाम`),
+  firstName: parseNormalizedWordList(
+    'first name, first, given name, vorname, prénom, voornaam, förnamn, fornavn, etunimi, imię',
+  ),
+  lastName:
+    parseNormalizedWordList(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
+    achternaam, efternamn, etternavn, efternavn, sukunimi, nazwisko, фамилия`),
+  nickname: parseNormalizedWordList('nickname'),
+  status: parseNormalizedWordList(
+    'status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato',
+  ),
+}
+
+const normalizeHeader = (header: string) =>
+  lettersOf(header).replace(/^(?:whatisyour|whatsyour|your|attendee|guest|member)/, '')
+const isKnownHeader = (header: string) =>
+  Object.values(headerWords).some((list) => list.includes(normalizeHeader(header)))
+const mentionsEmail = (header: string) =>
+  !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
+
+const filledCellCountOf = ({ cells }: Row) => cells.filter(Boolean).length
+const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
+
+/** Finds the header row, which may be below a title row; undefined if there is none. */
+export function findHeader(rows: readonly Row[]): Row | undefined {
+  const top = rows.slice(0, headerSearchRows)
+  // A header can't be below an email address, unless that address is in a title row with fewer cells than the header.
+  const mayBeAbove = (above: Row, row: Row) =>
+    !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && row.cells.some(isKnownHeader))
+  const isAboveData = (row: Row, at: number) =>
+    !hasAddress(row) && top.slice(0, at).every((above) => mayBeAbove(above, row))
+  const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
+  if (named.length > 0) return maxBy(named, (row) => filledCellCountOf(row) + row.cells.filter(isKnownHeader).length)
+  const first = top.find(hasAddress)
+  if (!first || first.cells.some((cell) => cell.includes('<'))) return undefined
+  const above = top.slice(0, top.indexOf(first))
+  return above.find(
+    (row) => filledCellCountOf(row) >= Math.max(2, filledCellCountOf(first)) && !/@|\w\.\w/.test(row.cells.join()),
+  )
+}
+
+/** Whether rows without a header are a table, with the addresses in one column and something else beside them. */
+export function isHeaderlessTable(rows: readonly Row[]): boolean {
+  const data = rows.filter(hasAddress)
+  const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeEmail)))
+  const cells = data.flatMap((row) => row.cells.filter(Boolean))
+  const addresses = cells.filter(looksLikeEmail)
+  if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
+  // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
+  const hasRemark = addresses.length === data.length && cells.length > addresses.length
+  return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
+}
+
+export function guessColumns(headers: readonly string[], rows: readonly Row[], width: number): Columns {
+  const all = Array.from({ length: width }, (_, at) => at + 1)
+  const count = (column: number, test: (cell: string) => boolean) =>
+    rows.filter(({ cells }) => cells[column - 1] && test(cells[column - 1] ?? '')).length
+  const titled = (kind: keyof typeof headerWords) =>
+    all.filter(
+      (column) => headerWords[kind].includes(normalizeHeader(headers[column - 1] ?? '')) && count(column, Boolean) > 0,
+    )
+  const exact = titled('email')
+  const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
+  const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
+  const namesStatus = (column: number) => count(column, (cell) => personStatusOfCell(cell, true) !== undefined) > 0
+  const likelyStatus =
+    titled('status').find((column) => namesStatus(column) || columnRulesOf(headers[column - 1] ?? '', true).yes) ??
+    all.find((column) => columnRulesOf(headers[column - 1] ?? '', true).isStatus && count(column, Boolean) > 0) ??
+    0
+  const { neutral } = columnRulesOf(headers[likelyStatus - 1] ?? '', true)
+  const status = count(likelyStatus, (cell) => !neutral?.test(cell)) > 0 ? likelyStatus : 0
+  const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
+  const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
+  if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
+  // "Name" and "Nombre" are ambiguous. Beside "Vorname" the column is the last name; beside "Apellido", the first name.
+  if (first || name) return { email, name: first || name, lastName: last || name, status }
+  if (headers.some(isKnownHeader)) return { email, name: titled('nickname')[0] ?? 0, lastName: last, status }
+  const varies = (column: number) =>
+    new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
+  // A form can ask about several people, so pair "Parent email" with "Parent forename".
+  const owner = /^(.{3,}?)e-?mail/i.exec(headers[email - 1] ?? '')?.[1]
+  const owned = all.filter((column) => owner && column !== email && headers[column - 1]?.startsWith(owner))
+  const [one = 0, next = 0] = (owned.length > 0 ? owned : all).filter(
+    (column) =>
+      mostly(column, /^\p{Lu}[\p{L}\p{M} .,'’-]*$|^[\p{Lo}\p{M} ]+$/u) && varies(column) && !namesStatus(column),
+  )
+  return { email, name: one, lastName: next === one + 1 && !mostly(one, / /) ? next : 0, status }
+}

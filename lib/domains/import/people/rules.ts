@@ -1,0 +1,118 @@
+import type { Outcome } from '#domains/import/planned-item-types'
+import type { ImportOptions } from '#domains/import/schema'
+import type { ReportRow, StatusColumn } from '#domains/import/view'
+import { perLanguage } from '#lib/language'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { joinWithAnd, withLabel } from '#lib/wording'
+import type { Status } from './rules-status-keywords.ts'
+
+/** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
+export type PersonEntry = ReportRow & {
+  status: Status
+  /** Whether the person's email address has an @ but is invalid. */
+  hasTypo?: boolean
+  /** When a person on the list's waitlist signed up, in milliseconds. */
+  waitsSince?: number | undefined
+}
+
+const skipOutcomes = perLanguage(
+  () =>
+    ({
+      blocked: ['excluded', t('Blocked')],
+      bounced: ['excluded', t('Email bounced')],
+      unsubscribed: ['excluded', t('Unsubscribed')],
+      retired: ['excluded', t('Deleted their data or changed their address here')],
+      cancelled: ['excluded', t('Their RSVP here was canceled or declined')],
+      subscribed: ['known', t('Already subscribed')],
+      guest: ['known', t('Already on the guest list')],
+      asked: ['known', t('Already asked to confirm')],
+    }) as const satisfies Record<string, [Outcome, string]>,
+)
+
+export type SkipReason = keyof ReturnType<typeof skipOutcomes>
+
+export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
+
+/** Refuses an import that does not say where the people are from, and whether they agreed. */
+export function checkConsent({ consent, source, message }: ImportOptions): Result<null> {
+  const fields = {
+    ...(!consent && { consent: [t('Say whether these people agreed, or ask them first.')] }),
+    ...(!source && { source: [t('Say where this list is from.')] }),
+    ...(consent === 'ask' && !message && { message: [t('Write a message for them.')] }),
+  }
+  const [first] = Object.values(fields).flat()
+  return first ? fail('invalid', 'consent-needed', first, { fields }) : ok(null)
+}
+
+/**
+ * Decides whether a listed person is imported. `skipReason` is this site's reason to skip the address, such as an
+ * earlier bounce. `asks` is whether the import emails people to ask them to confirm.
+ */
+export function decidePersonOutcome(
+  entry: PersonEntry,
+  skipReason: SkipReason | undefined,
+  target: ImportTarget,
+  asks = false,
+): PersonEntry {
+  const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
+  const { outcome, status } = entry
+  if (outcome !== 'new') return entry
+  if (skipReason) {
+    const [skipped, reason] = skipOutcomes()[skipReason]
+    return as(skipped, skipped === 'known' && entry.note ? `${reason} · ${entry.note}` : reason)
+  }
+
+  if (status === 'unknown') return as('excluded', withLabel(t('Not decided'), entry.note))
+  if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
+  const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
+  return isOut ? as('excluded', entry.note) : entry
+}
+
+export function countPeopleWithUnmappedStatus(entries: readonly PersonEntry[]): number {
+  return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
+}
+
+/**
+ * The warning that people are left out until the organizer says what their status values mean. Null if no one is left
+ * out for that reason.
+ */
+export function undecidedStatusWarning(
+  entries: readonly PersonEntry[],
+  columns: readonly StatusColumn[],
+): string | null {
+  const count = countPeopleWithUnmappedStatus(entries)
+  if (count === 0) return null
+  const places = columns.flatMap(({ column, header, values }) => {
+    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : t('an empty cell')))
+    const place = t('{values} in column {column}', { values: joinWithAnd(open), column })
+    return open.length > 0 ? `${place}${header && ` (${header})`}` : []
+  })
+  return t(
+    'We leave out {count, plural, one {# person} other {# people}} until you say what these values mean: {values}.',
+    { count, values: places.join('; ') },
+  )
+}
+
+/** Sorts the longest wait first, and people without a time last. */
+export function compareWaitingTimes(a: PersonEntry, b: PersonEntry): number {
+  return (a.waitsSince ?? Number.MAX_SAFE_INTEGER) - (b.waitsSince ?? Number.MAX_SAFE_INTEGER)
+}
+
+/**
+ * Gives the `free` seats to new guests in list order, and then to waitlisted ones by their time of sign-up. Returns the
+ * guests in that order.
+ */
+export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
+  const waits = ({ outcome, status }: PersonEntry) => outcome === 'new' && status === 'waitlist'
+  const ordered = [...entries.filter((entry) => !waits(entry)), ...entries.filter(waits).sort(compareWaitingTimes)]
+
+  let taken = 0
+  return ordered.map((entry) => {
+    if (entry.outcome !== 'new') return entry
+    if (entry.status === 'to-approve') return { ...entry, note: t('To approve') }
+    return taken++ < free
+      ? { ...entry, status: 'yes', note: t('Going') }
+      : { ...entry, status: 'waitlist', note: t('Waitlist') }
+  })
+}

@@ -1,0 +1,59 @@
+import { z } from 'zod'
+import { eventParams } from '#domains/events/schema'
+import { notesActionBody } from '#domains/notes/schema'
+import { operation } from '#lib/http/handler/api-operation'
+
+export const readNotes = operation({
+  method: 'GET',
+  path: '/api/organize/events/{eventId}/notes',
+  tag: 'organizing',
+  access: 'moderators-and-note-takers',
+  summary: 'Returns the notes of an event as they are edited. `notes` is null before someone begins them.',
+  byToken: true,
+  params: eventParams,
+  answers: {
+    200: z.strictObject({
+      notes: z
+        .strictObject({
+          status: z.enum(['draft', 'published']),
+          revision: z.int().min(0),
+          markdown: z.string(),
+          updatedAt: z.iso.datetime(),
+          photos: z.array(z.strictObject({ url: z.string(), alt: z.string(), width: z.int(), height: z.int() })),
+          recordingUrl: z.string().nullable(),
+          slidesUrl: z.string().nullable(),
+          came: z.int().nullable().describe('How many people attended. Null unless an editor has entered it.'),
+        })
+        .nullable(),
+      hiddenWords: z
+        .array(z.string())
+        .describe('Texts that a moderator has hidden on the board, but that are still in the notes.'),
+    }),
+  },
+  refusals: { 401: ['sign-in-first'], 403: ['not-your-notes'], 404: ['no-such-event'] },
+})
+
+export const changeNotes = operation({
+  method: 'POST',
+  path: '/api/organize/events/{eventId}/notes',
+  tag: 'organizing',
+  access: 'moderators-and-note-takers',
+  summary:
+    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
+  byToken: true,
+  params: eventParams,
+  body: notesActionBody,
+  examples: [
+    { action: 'save', revision: 0, markdown: '## Clock skew\n\nIt depends.' },
+    { action: 'unpublish' },
+    { action: 'begin' },
+  ],
+  answers: { 200: z.null() },
+  refusals: {
+    403: ['not-your-notes', 'organizers-only', 'already-published', 'not-moderator'],
+    404: ['no-such-event', 'no-notes'],
+    409: ['edited-meanwhile', 'not-published', 'event-cancelled', 'meeting-ahead', 'board-running'],
+    422: ['notes-empty', 'no-such-picture', 'text-too-long', 'text-too-nested'],
+    429: ['too-many'],
+  },
+})

@@ -1,0 +1,226 @@
+import type { Root } from 'hast'
+import { readBoardNotes, readModeratorHiddenTexts } from '#domains/notes/store'
+import { addLinksToLibraryEntries } from '#domains/notes/topics/queries-library-links'
+import { mayEditLibrary } from '#domains/resources/library/policy'
+import { readEntry } from '#domains/resources/library/store-library-pages'
+import { resolveLinks, suggestLinkTargets } from '#domains/resources/mentions/queries'
+import { type Bytes, resizePictureForStorage } from '#domains/site/pictures/queries'
+import { createPicture } from '#domains/site/pictures/store'
+import { getSite } from '#domains/site/queries'
+import {
+  compareTexts,
+  type DiffBlock,
+  mergeTexts,
+  type TextHistory,
+  type VersionItem,
+} from '#domains/site/rules-text-versions'
+import {
+  createAutosave,
+  deleteAutosaves,
+  hasVersion,
+  listVersions,
+  markAutosavesSetAside,
+  type OwnAutosaves,
+  readGeneratedNotesDrafts,
+  readLatestAutosave,
+  readTextAtRevision,
+  readVersion,
+  type VersionOwner,
+} from '#domains/site/store-text-versions'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { isId, newId } from '#lib/ids'
+import { renderArticle } from '#lib/markdown/article'
+import { renderMarkdown } from '#lib/markdown/render'
+import { paths } from '#lib/paths'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { loadNotesForEditor } from './commands.ts'
+import { type AutosaveInput, buildWithdrawnLineFilters, type TextRef, type WithdrawnLineFilters } from './rules.ts'
+
+/** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
+export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
+  return storeAutosave(actor, ref, input, false)
+}
+
+async function storeAutosave(
+  actor: Actor,
+  ref: TextRef,
+  input: AutosaveInput,
+  setAside: boolean,
+): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const text = await loadEditableText(tx, actor, ref)
+    if (!text.ok) return text
+    const { owner, editorId: authorId, saved } = text.value
+    if (!owner) return fail('invalid', 'no-autosave', t('Only notes and library pages are saved as you type.'))
+    const { formId, markdown, revision } = input
+    await deleteAutosaves(tx, authorId, input)
+    if (markdown !== saved.trim())
+      await createAutosave(tx, owner, {
+        authorId,
+        formId,
+        markdown,
+        revision,
+        setAside,
+        savedAt: await readDatabaseTime(tx),
+      })
+    return ok(null)
+  })
+}
+
+/** Deletes a saved or discarded form's autosaves. Those from other tabs move to the version history. Idempotent. */
+export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const text = await loadEditableText(tx, actor, ref)
+    if (!text.ok) return text
+    const { owner, editorId } = text.value
+    await deleteAutosaves(tx, editorId, own)
+    if (owner) await markAutosavesSetAside(tx, owner, editorId)
+    return ok(null)
+  })
+}
+
+/** Returns a version's text for the editor, and adds the editor's current text to the history. Publishes nothing. */
+export async function restoreVersion(
+  actor: Actor,
+  ref: TextRef,
+  id: string,
+  typed: AutosaveInput,
+): Promise<Result<string>> {
+  const found = await getTextVersion(actor, ref, id)
+  if (!found.ok) return found
+  const text = await loadEditableText(db(), actor, ref)
+  const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
+  // Store the current text under a new form id, or the form's next autosave would overwrite it.
+  const stored = isInHistory ? ok(null) : await storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
+  return stored.ok ? ok(found.value.markdown) : stored
+}
+
+/** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */
+export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): Promise<Result<string>> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok) return text
+  const picture = await resizePictureForStorage(bytes)
+  if (!picture.ok) return picture
+  const id = await transaction((tx) => createPicture(tx, { ...picture.value, fromEditor: true }))
+  return ok(paths.storedPicture(id))
+}
+
+/**
+ * A text that the actor may edit. `owner` names the notes or library page that its versions belong to, and is null for
+ * a text without versions. `saved` is empty before the first save.
+ */
+type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
+
+async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
+  if (actor.kind !== 'member')
+    return fail('unauthenticated', 'sign-in-first', t('You’re signed out. Sign in again in a new tab.'))
+  const editorId = actor.id
+  if (textKind === 'other')
+    return isOrganizer(actor)
+      ? ok({ editorId, owner: null, saved: '' })
+      : organizersOnly(t('Only organizers can write this text.'))
+  if (textKind === 'notes') {
+    const meeting = await loadNotesForEditor(tx, actor, textId ?? '')
+    if (!meeting.ok) return meeting
+    const { event, notes } = meeting.value
+    return ok({ editorId, owner: { notesId: event.id, entryId: null }, saved: notes.markdown })
+  }
+  if (!mayEditLibrary(actor)) return organizersOnly(t('Only organizers can edit the library.'))
+  const entry = textId && isId(textId) ? await readEntry(tx, { id: textId }) : null
+  if (textId && !entry) return fail('not-found', 'no-such-entry', t('We can’t find that page.'))
+  return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
+}
+
+/** Builds filters that remove text hidden or withdrawn on the notes' board. Without a board, they do nothing. */
+async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
+  const eventId = owner?.notesId
+  const board = eventId ? await readBoardNotes(db(), eventId) : null
+  if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
+  const [drafts, hidden] = await Promise.all([
+    readGeneratedNotesDrafts(db(), eventId),
+    readModeratorHiddenTexts(db(), eventId),
+  ])
+  return buildWithdrawnLineFilters(board, { drafts, hidden, saved })
+}
+
+/** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
+export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
+  const { timeZone } = await getSite(actor)
+  const none = { formId: newId(), timeZone, versions: [], resumed: null }
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok || !text.value.owner) return none
+  const { owner, editorId, saved } = text.value
+  const unsaved = await readLatestAutosave(db(), owner, editorId)
+  const typed = unsaved && {
+    ...unsaved,
+    markdown: (await readWithdrawnBoardTextFilters(text.value)).fromTyped(unsaved.markdown),
+  }
+  const resumed = typed?.markdown === saved ? null : typed
+  const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
+  return { ...none, versions, resumed }
+}
+
+/** A version and its text, without the lines that were withdrawn on the board since. */
+export async function getTextVersion(
+  actor: Actor,
+  ref: TextRef,
+  id: string,
+): Promise<Result<{ version: VersionItem; markdown: string }>> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok) return text
+  const { owner, editorId } = text.value
+  const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
+  if (!found) return fail('not-found', 'no-such-version', t('We no longer have that version.'))
+  return ok({ ...found, markdown: (await readWithdrawnBoardTextFilters(text.value)).fromVersion(found.markdown) })
+}
+
+/**
+ * The result of a three-way merge. `changes` are the other person's edits. `outcome` is `separate` if the common base
+ * version is gone: then `markdown` is the typed text, and `changes` is the diff from it to the saved text.
+ */
+export type Merge = { markdown: string; changes: DiffBlock[]; outcome: 'merged' | 'overlapping' | 'separate' }
+
+/** Merges the changes that others have saved since `revision` into a typed text. Saves nothing. */
+export async function mergeTypedWithSavedText(
+  actor: Actor,
+  ref: TextRef,
+  typed: { markdown: string; revision: number },
+): Promise<Result<Merge>> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok) return text
+  const { owner, saved } = text.value
+  const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
+  const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
+  const mine = fromTyped(typed.markdown)
+  if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
+  // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
+  if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
+  // Trim both texts to match the typed one, which is trimmed: a generated draft ends with a line break.
+  const [before, theirs] = [base.markdown.trim(), saved.trim()]
+  const { text: merged, overlaps } = mergeTexts(before, theirs, typed.markdown)
+  const changes = compareTexts(fromVersion(before), theirs)
+  return ok({ markdown: fromTyped(merged), changes, outcome: overlaps ? 'overlapping' : 'merged' })
+}
+
+/** Renders a text as its page would, without saving it. */
+export async function previewText(actor: Actor, ref: TextRef, markdown: string): Promise<Result<Root>> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok) return text
+  const rendered = ref.textKind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown)
+  if (!rendered.ok) return rendered
+
+  const source = ref.textKind === 'other' ? undefined : (`${ref.textKind}:${ref.textId}` as const)
+  const tree = await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })
+  return ok(ref.textKind === 'notes' ? await addLinksToLibraryEntries(actor, tree) : tree)
+}
+
+export async function listLinkSuggestions(
+  actor: Actor,
+  ref: TextRef,
+  typed: string,
+): Promise<Result<{ kind: string; title: string; insert: string }[]>> {
+  const text = await loadEditableText(db(), actor, ref)
+  return text.ok ? ok(await suggestLinkTargets(actor, typed)) : text
+}

@@ -1,0 +1,49 @@
+import * as store from '#domains/notes/store'
+import { checkMayPublishNotes } from '#domains/notes/text/rules'
+import { createVersions, saveVersion } from '#domains/site/store-text-versions'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
+import type { Rendered } from '#lib/markdown/render'
+
+export type SavedNotes = NonNullable<store.EventWithNotes['notes']>
+
+export const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
+
+/** Updates notes and stores the old and new text as versions. False if the notes have changed since `before`. */
+export async function updateNotesWithHistory(
+  tx: Tx,
+  eventId: string,
+  before: SavedNotes,
+  change: store.NotesChange & { text: Rendered },
+  authorId: string | null,
+): Promise<boolean> {
+  if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
+  const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
+  await saveVersion(tx, versionOwnerOf(eventId), before, null)
+  await saveVersion(tx, versionOwnerOf(eventId), after, authorId)
+  return true
+}
+
+/** Creates or replaces notes in bulk, for imports. Notes that may not be published become drafts. Emails no one. */
+export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): Promise<void> {
+  if (wanted.length === 0) return
+  const events = await store.readEventPrivacySettings(
+    tx,
+    wanted.map(({ eventId }) => eventId),
+  )
+  const all = wanted.map((notes) => {
+    const own = events.filter(({ id }) => id === notes.eventId)
+    return checkMayPublishNotes(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
+  })
+  const saved = { revision: 1, updatedAt: await readDatabaseTime(tx) }
+  const made = await store.createManyNotes(tx, all, saved)
+  const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))
+  const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionOwnerOf(eventId), markdown, ...saved }))
+  await createVersions(tx, versions, null)
+  for (const { eventId, ...notes } of existing) {
+    await store.lockNotes(tx, eventId)
+    const before = (await store.readEventWithNotes(tx, { id: eventId }))?.notes
+    const status = notes.publishedAt ? 'published' : 'draft'
+    if (before)
+      await updateNotesWithHistory(tx, eventId, before, { ...notes, status, now: await readDatabaseTime(tx) }, null)
+  }
+}

@@ -1,0 +1,256 @@
+import { noSuchEvent } from '#domains/events/rules'
+import { saveBoardPrivacy } from '#domains/notes/board-privacy'
+import { scheduleThankYouEmails } from '#domains/notes/emails/commands'
+import { mayEditNotes, mayPublishNotes } from '#domains/notes/policy'
+import { checkMayEditNotes } from '#domains/notes/queries-edit-permission'
+import type { NotesInput } from '#domains/notes/schema'
+import * as store from '#domains/notes/store'
+import { checkMayPublishNotes, checkMayStartNotes } from '#domains/notes/text/rules'
+import type { NotesExtras, NotesStatus } from '#domains/notes/view'
+import { readPictureSizes } from '#domains/site/pictures/store'
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { isId } from '#lib/ids'
+import { pictureIdOf } from '#lib/markdown/links'
+import { type Rendered, renderMarkdown } from '#lib/markdown/render'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { regenerateDraft } from './commands-draft-from-board.ts'
+import { type SavedNotes, updateNotesWithHistory } from './commands-with-history.ts'
+
+const noNotes = () => fail('not-found', 'no-notes', t('This event has no notes yet.'))
+const notPublished = () => fail('conflict', 'not-published', t('These notes aren’t published.'))
+
+type EventWithExistingNotes = store.EventWithNotes & { notes: SavedNotes }
+
+async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
+  const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
+  if (!meeting) return noSuchEvent()
+  const allowed = await checkMayEditNotes(tx, actor, meeting)
+  return allowed.ok ? ok(meeting) : allowed
+}
+
+export async function loadNotesForEditor(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+): Promise<Result<EventWithExistingNotes>> {
+  const meeting = await loadEventForEditor(tx, actor, eventId)
+  if (!meeting.ok) return meeting
+  const { notes } = meeting.value
+  return notes ? ok({ ...meeting.value, notes }) : noNotes()
+}
+
+/** Starts the notes of an event, from its closed board or empty. Idempotent. */
+export async function startNotes(actor: Actor, eventId: string): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const meeting = await loadEventForEditor(tx, actor, eventId)
+    if (!meeting.ok) return meeting
+    const { event, board } = meeting.value
+    const state = { startsAt: new Date(event.startsAt), status: event.status, board }
+    const start = checkMayStartNotes(state, await readDatabaseTime(tx))
+    if (!start.ok) return start
+    if ((await regenerateDraft(tx, eventId, true)).written)
+      await recordAuditEntry(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
+    return ok(null)
+  })
+}
+
+/** Saves notes. Fails if someone has saved a newer revision. Only organizers can change published notes. */
+export async function saveNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+  return saveNotesWithIntent(actor, eventId, input, 'save')
+}
+
+/** Saves notes only if they are a draft, so that nothing becomes public. */
+export async function saveNotesDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+  return saveNotesWithIntent(actor, eventId, input, 'draft')
+}
+
+/** Saves and publishes notes. Publishing again keeps the date, and unpublishing clears it. */
+export async function publishNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+  return saveNotesWithIntent(actor, eventId, input, 'publish')
+}
+
+/**
+ * Unpublishes notes, and saves `input` if there is one. Without `input` there is no saving and no revision check, so
+ * unpublishing works even when the form’s text can't be saved.
+ */
+export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
+  if (input) return saveNotesWithIntent(actor, eventId, input, 'unpublish')
+
+  return transaction(async (tx) => {
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
+    if (!meeting.ok) return meeting
+
+    const allowed = checkMayWriteNotes(actor, meeting.value.notes.status, 'draft')
+    if (!allowed.ok) return allowed
+
+    if (!(await store.markNotesUnpublished(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
+
+    await recordAuditEntry(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
+    return ok(null)
+  })
+}
+
+/** What the editor asked for. `draft` saves only while the notes are unpublished. */
+type Intent = 'draft' | 'save' | 'publish' | 'unpublish'
+
+/** For each intent: the status that it sets, if any, and its name in the audit log. */
+const effects = {
+  draft: { newStatus: null, act: 'notes-saved' },
+  save: { newStatus: null, act: 'notes-saved' },
+  publish: { newStatus: 'published', act: 'notes-published' },
+  unpublish: { newStatus: 'draft', act: 'notes-withdrawn' },
+} as const satisfies Record<Intent, { newStatus: NotesStatus | null; act: string }>
+
+/** Checks the editor and their text, stores it with its new status, and schedules the thank-you for public notes. */
+async function saveNotesWithIntent(
+  actor: Actor,
+  eventId: string,
+  input: NotesInput,
+  intent: Intent,
+): Promise<Result<null>> {
+  const { newStatus, act } = effects[intent]
+
+  return transaction(async (tx) => {
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
+    if (!meeting.ok) return meeting
+    const { event, notes } = meeting.value
+
+    const allowed = checkMaySave(actor, meeting.value, input, newStatus)
+    if (!allowed.ok) return allowed
+
+    const isCurrent = checkNotChangedMeanwhile(notes, input.revision, intent)
+    if (!isCurrent.ok) return isCurrent
+
+    const change = await prepareChange(tx, notes, input, newStatus)
+    if (!change.ok) return change
+
+    const authorId = actor.kind === 'member' ? actor.id : null
+    const isSaved = await updateNotesWithHistory(tx, eventId, notes, change.value, authorId)
+    if (!isSaved) return editConflict(t('Someone else just saved these notes.'))
+
+    if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
+
+    // On every save, since some recipients may not have the notes yet, such as after an import.
+    if ((newStatus ?? notes.status) === 'published') await scheduleThankYouEmails(tx, eventId, new Date(event.overAt))
+
+    await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
+    return ok(null)
+  })
+}
+
+/** Only organizers publish, or change published notes. Note-takers can't change who reads the board either. */
+function checkMaySave(
+  actor: Actor,
+  meeting: EventWithExistingNotes,
+  input: NotesInput,
+  newStatus: NotesStatus | null,
+): Result<null> {
+  const allowed = checkMayWriteNotes(actor, meeting.notes.status, newStatus)
+  if (!allowed.ok) return allowed
+
+  const changesBoard = Object.keys(input.board ?? {}).length > 0
+  if (changesBoard && !mayEditNotes(actor, meeting))
+    return fail('forbidden', 'not-your-notes', t('Only organizers and this event’s moderators change its board.'))
+
+  return ok(null)
+}
+
+/** @param revision - the one that the editor's form was opened with */
+function checkNotChangedMeanwhile(notes: SavedNotes, revision: number, intent: Intent): Result<null> {
+  if (intent === 'draft' && notes.status === 'published')
+    return editConflict(
+      t('Someone else just published these notes.'),
+      t('If you save now, everyone can read your changes.'),
+    )
+
+  if (revision === notes.revision) return ok(null)
+
+  if (notes.fromBoard)
+    return editConflict(
+      t('Someone else just changed the board.'),
+      t('The draft has changed with it. Check the text, then save again.'),
+    )
+
+  return editConflict(t('Someone else just saved these notes.'))
+}
+
+/** What to store for the editor's input. Fails if the text or a photo can't be used. */
+async function prepareChange(
+  tx: Tx,
+  notes: SavedNotes,
+  input: NotesInput,
+  newStatus: NotesStatus | null,
+): Promise<Result<store.NotesChange & { text: Rendered }>> {
+  const text = renderNotesMarkdown(input.markdown)
+  if (!text.ok) return text
+
+  const fits = checkTextFitsStatus(text.value.markdown, notes.status, newStatus)
+  if (!fits.ok) return fits
+
+  const extras = await resolveNotesExtras(tx, input)
+  if (!extras.ok) return extras
+
+  const now = await readDatabaseTime(tx)
+  return ok({
+    text: text.value,
+    extras: extras.value,
+    now,
+    ...(newStatus && { status: newStatus, publishedAt: publishedAtForStatus(notes, newStatus, now) }),
+  })
+}
+
+/** A draft may have any text. Notes that are or become public must be fit to publish. */
+function checkTextFitsStatus(markdown: string, before: NotesStatus, after: NotesStatus | null): Result<null> {
+  if ((after ?? before) !== 'published') return ok(null)
+
+  if (after === null && markdown.trim() === '')
+    return invalidText('notes-empty', t('These notes are published, so they can’t be empty. Unpublish them instead.'))
+
+  const publishable = checkMayPublishNotes(markdown)
+  return publishable.ok ? ok(null) : invalidText(publishable.failure.code, publishable.failure.message)
+}
+
+/** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */
+async function resolveNotesExtras(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
+  const { recordingUrl, slidesUrl, came } = input
+  const extras = {
+    ...(recordingUrl !== undefined && { recordingUrl }),
+    ...(slidesUrl !== undefined && { slidesUrl }),
+    ...(came !== undefined && { came }),
+  }
+  if (!input.photos) return ok(extras)
+  const wanted = [...new Map(input.photos.map((photo) => [photo.url, photo])).values()]
+  const sizes = await readPictureSizes(
+    tx,
+    wanted.map(({ url }) => pictureIdOf(url)),
+  )
+  const photos = wanted.flatMap((photo) => {
+    const size = sizes.get(pictureIdOf(photo.url))
+    return size ? [{ ...photo, ...size }] : []
+  })
+  if (photos.length === wanted.length) return ok({ ...extras, photos })
+  const message = t('We no longer have one of these photos. Remove it, then add it again.')
+  return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
+}
+
+function checkMayWriteNotes(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {
+  if (mayPublishNotes(actor)) return ok(null)
+  if (after !== null) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
+  if (before === 'draft') return ok(null)
+  return fail('forbidden', 'already-published', t('These notes are published. Only an organizer can change them now.'))
+}
+
+function publishedAtForStatus(before: { publishedAt: Date | null }, status: NotesStatus, now: Date): Date | null {
+  return status === 'published' ? (before.publishedAt ?? now) : null
+}
+
+function renderNotesMarkdown(markdown: string): Result<Rendered> {
+  const text = renderMarkdown(markdown)
+  return text.ok ? text : invalidText(text.failure.code, text.failure.message)
+}
+
+const invalidText = (code: string, message: string) =>
+  fail('invalid', code, message, { fields: { markdown: [message] } })

@@ -1,0 +1,125 @@
+import type { Root } from 'hast'
+import { countAttendance } from '#domains/events/attendance/store'
+import { findNextPublishedEvent } from '#domains/events/feedback/store'
+import { getPicture } from '#domains/events/pictures/queries'
+import { listCovers } from '#domains/events/pictures/store'
+import { noSuchEvent } from '#domains/events/rules'
+import { isPublicEvent } from '#domains/events/rules-status'
+import { checkMayStartNotes, waitsForBoard } from '#domains/notes/text/rules'
+import { missingBoardItems } from '#domains/notes/text/rules-missing-board-items'
+import { listTopicHeadings } from '#domains/notes/topics/store-read'
+import { withHeadingAnchors } from '#domains/notes/topics/view'
+import { getBacklinks, resolveLinks } from '#domains/resources/mentions/queries'
+import type { Backlinks } from '#domains/resources/mentions/view'
+import { convertPictureToPngOrJpeg, type PictureCopy } from '#domains/site/pictures/queries'
+import type { Actor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { env } from '#lib/env'
+import { isId } from '#lib/ids'
+import { excerptOf } from '#lib/markdown/excerpt'
+import { pictureIdOf } from '#lib/markdown/links'
+import { paths } from '#lib/paths'
+import { ok, type Result, signInFirst } from '#lib/result'
+import { storedSlug } from '#lib/slugs'
+import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
+import { checkMayEditNotes } from './queries-edit-permission.ts'
+import { socialMediaRecapOf } from './rules-social-media-recap.ts'
+import * as store from './store.ts'
+import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, topicTitlesOf } from './view.ts'
+
+/** The notes of an event; null if there are none that the actor may read. */
+export async function getNotes(actor: Actor, slug: string): Promise<NotesView | null> {
+  if (!storedSlug.safeParse(slug).success) return null
+  const meeting = await store.readEventWithNotes(db(), { slug })
+  if (!meeting?.notes) return null
+  const { event, notes } = meeting
+  const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
+  if (!mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok) return null
+
+  const [covers, came] = await Promise.all([
+    listCovers(db(), [event.id]),
+    notes.extras.came ?? countAttendance(db(), event.id),
+  ])
+  const covered = covers.get(event.id)
+  if (!covered) return null
+
+  return {
+    event,
+    covered,
+    extras: { ...notes.extras, came },
+    status: notes.status,
+    tree: notes.tree,
+    publishedAt: notes.publishedAt?.toISOString() ?? null,
+    hadClosingRound: meeting.board === 'closed',
+    boardHasTopics: meeting.boardHasTopics,
+    mayEdit: notes.status === 'draft' || mayEditNotes(actor, meeting),
+  }
+}
+
+/** A photo as JPEG, for link previews; null if the actor may not see it. */
+export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Promise<PictureCopy | null> {
+  const picture = await getPicture(actor, pictureIdOf(url), 'large')
+  return picture && convertPictureToPngOrJpeg(picture.bytes, 'cover')
+}
+
+async function buildRecapPost({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {
+  if (notes?.status !== 'published' || !isPublicEvent(event)) return null
+  const url = env().siteUrl + paths.notes(event.slug)
+  const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
+  const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
+  const summary = { url, topics: topicTitlesOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
+  return socialMediaRecapOf(event, summary, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
+}
+
+/** An event with its notes for editing; `notes` is null if they were not started. */
+export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<NotesForEditor>> {
+  if (actor.kind !== 'member') return signInFirst()
+  const meeting = isId(eventId) ? await store.readEventWithNotes(db(), { id: eventId }) : null
+  if (!meeting) return noSuchEvent()
+  const allowed = await checkMayEditNotes(db(), actor, meeting)
+  if (!allowed.ok) return allowed
+  const { event, board, notes } = meeting
+  const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
+  const hiddenWords = notes
+    ? filterPhrasesQuotedInNotes(notes.tree, await store.readModeratorHiddenTexts(db(), event.id))
+    : []
+  const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
+  const came = await countAttendance(db(), event.id)
+  return ok({
+    event,
+    board,
+    came,
+    recap: await buildRecapPost(meeting, came),
+    notes: notes && {
+      markdown: notes.markdown,
+      tree: notes.tree,
+      status: notes.status,
+      revision: notes.revision,
+      updatedAt: notes.updatedAt.toISOString(),
+      extras: notes.extras,
+    },
+    mayPublish: mayPublishNotes(actor),
+    hiddenWords,
+    missing: notes && onBoard ? missingBoardItems(notes.markdown, onBoard) : [],
+    notYet: start.ok ? null : start.failure.message,
+    waitsForBoard: waitsForBoard(start),
+    mayCloseBoard: waitsForBoard(start) && mayEditNotes(actor, meeting),
+  })
+}
+
+/** Prepares notes for their page: resolves links, links each topic heading to its page, and loads backlinks. */
+export async function getNotesWithResolvedLinks(
+  actor: Actor,
+  { event, status, tree }: NotesView,
+  page = 1,
+): Promise<{ tree: Root; backlinks: Backlinks }> {
+  const [headings, backlinks] = await Promise.all([
+    listTopicHeadings(db(), event.id),
+    getBacklinks(actor, { kind: 'notes', id: event.id }, page),
+  ])
+  // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after
+  // `resolveLinks` has replaced any broken link inside a heading with text.
+  const resolved = await resolveLinks(actor, withHeadingAnchors(tree, headings, null), { source: `notes:${event.id}` })
+  const isPublic = status === 'published' && isPublicEvent(event)
+  return { tree: isPublic ? withHeadingAnchors(resolved, headings, event.slug) : resolved, backlinks }
+}

@@ -1,0 +1,291 @@
+import type { Root } from 'hast'
+import type { EventMode } from '#domains/events/schema'
+import type { BoardNotes, Confidentiality, DraftTopic } from '#domains/notes/text/rules'
+import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#domains/notes/topics/store'
+import type { Tx } from '#lib/db/client'
+import type { NotesRequest, Prisma } from '#lib/db/generated/client'
+import { asPrismaJson } from '#lib/db/json'
+import type { Rendered } from '#lib/markdown/render'
+import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
+
+const eventColumns = {
+  id: true,
+  slug: true,
+  title: true,
+  status: true,
+  mode: true,
+  startsAt: true,
+  endsAt: true,
+  overAt: true,
+  timeZone: true,
+  startTime: true,
+  place: true,
+  links: true,
+  moderators: { select: { personId: true } },
+  board: { select: { stage: true, _count: { select: { topics: true } } } },
+  notes: true,
+} as const satisfies Prisma.EventSelect
+
+type EventRow = Prisma.EventGetPayload<{ select: typeof eventColumns }>
+
+export type EventWithNotes = {
+  event: NotesEvent
+  moderatorIds: string[]
+  board: 'before' | 'running' | 'closed' | null
+  boardHasTopics: boolean
+  notes: {
+    markdown: string
+    tree: Root
+    status: NotesStatus
+    revision: number
+    /** True while the notes are a generated draft that no one has saved. */
+    fromBoard: boolean
+    updatedAt: Date
+    publishedAt: Date | null
+    extras: NotesExtras
+  } | null
+}
+
+function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
+  const { photos, recordingUrl, slidesUrl, came, tree, ...notes } = row
+  const extras = { photos: photos as NotesExtras['photos'], recordingUrl, slidesUrl, came }
+  return { ...notes, tree: tree as unknown as Root, extras }
+}
+
+function toEventWithNotes(row: EventRow): EventWithNotes {
+  const { id, slug, title, status, timeZone, place, links, notes } = row
+  return {
+    event: {
+      id,
+      slug,
+      title,
+      status,
+      mode: row.mode as EventMode,
+      startsAt: row.startsAt.toISOString(),
+      endsAt: row.endsAt.toISOString(),
+      overAt: row.overAt.toISOString(),
+      timeZone,
+      hasTime: row.startTime !== null,
+      place,
+      links: links as NotesEvent['links'],
+    },
+    moderatorIds: row.moderators.map(({ personId }) => personId),
+    board: row.board?.stage ?? null,
+    boardHasTopics: (row.board?._count.topics ?? 0) > 0,
+    notes: notes && toNotes(notes),
+  }
+}
+
+/** An event with its notes, by its id, its slug or a former slug; null if there is none. */
+export async function readEventWithNotes(
+  tx: Tx,
+  which: { slug: string } | { id: string },
+): Promise<EventWithNotes | null> {
+  const row = await tx.event.findUnique({ where: which, select: eventColumns })
+  if (row) return toEventWithNotes(row)
+  if (!('slug' in which)) return null
+  const former = await tx.formerSlug.findUnique({ where: which, select: { event: { select: eventColumns } } })
+  return former && toEventWithNotes(former.event)
+}
+
+/** Locks an event's notes until commit, if it has any. */
+export async function lockNotes(tx: Tx, eventId: string): Promise<void> {
+  await tx.$queryRaw`SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid FOR NO KEY UPDATE`
+}
+
+const draftColumns = {
+  ...{ id: true, title: true, details: true, spentMs: true, discussedOrder: true, paperVotes: true, mergedInto: true },
+  ...{ table: true, dropped: true, takenBack: true },
+  lines: {
+    where: { hidden: false, removed: false },
+    select: { kind: true, text: true, position: true, ownerId: true, due: true },
+  },
+  votes: { select: { votes: true } },
+} as const satisfies Prisma.TopicSelect
+
+type DraftRow = Prisma.TopicGetPayload<{ select: typeof draftColumns }>
+
+export type ClosedBoard = BoardNotes & { closedAt: Date | null }
+
+/** A board's content for the notes, whether it is open or closed. Merged topics are combined. Null without a board. */
+export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoard | null> {
+  const select = { closedAt: true, tableNames: true, event: { select: { chathamHouse: true } } } as const
+  const board = await tx.board.findUnique({ where: { id: boardId }, select })
+  if (!board) return null
+  const rows = await tx.topic.findMany({
+    where: { boardId, status: { not: 'removed' }, hidden: false },
+    select: draftColumns,
+    orderBy: { position: 'asc' },
+  })
+  const names = board.event.chathamHouse ? new Map() : await readParticipantNames(tx, { boardId, hidden: false })
+  const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
+  const topics = (merged.get(null) ?? []).flatMap((row) => {
+    const topic = toDraftTopic(row, merged.get(row.id) ?? [], names, board.tableNames)
+    // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
+    // stops it from being carried over to later events.
+    const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
+    return isBlank && (row.dropped || (row.takenBack && !topic.merged)) ? [] : [topic]
+  })
+  return { topics, closing: await readClosingTakeaways(tx, boardId), closedAt: board.closedAt }
+}
+
+async function readParticipantNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
+  const select = { id: true, name: true, person: { select: { name: true } } } as const
+  const rows = await tx.participant.findMany({ where, select })
+  return new Map(rows.map(({ id, name, person }) => [id, person?.name ?? name]))
+}
+
+function toDraftTopic(
+  row: DraftRow,
+  merged: readonly DraftRow[],
+  names: ReadonlyMap<string, string>,
+  tableNames: readonly string[],
+): DraftTopic {
+  const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
+  return {
+    title: row.title,
+    questions: [row, ...merged].map(({ details }) => details).filter(Boolean),
+    votes: row.votes.reduce((sum, { votes }) => sum + votes, row.paperVotes),
+    spentMs: row.spentMs,
+    discussedOrder: row.discussedOrder,
+    ...(row.table !== null && { table: row.table, tableName: tableNames[row.table - 1] }),
+    lines: lines.map(({ kind, text, ownerId, due }) => {
+      const owner = names.get(ownerId ?? '')
+      return { kind, text, ...(owner && { owner }), ...(due && { due: due.toISOString().slice(0, 10) }) }
+    }),
+    ...(merged.length > 0 && { merged: merged.map(({ title }) => title) }),
+  }
+}
+
+/** The takeaways of a board's closing round, oldest first, without hidden ones. */
+async function readClosingTakeaways(tx: Tx, boardId: string): Promise<string[]> {
+  const where = { boardId, topicId: null, hidden: false, removed: false }
+  return (await tx.line.findMany({ where, select: { text: true }, orderBy: { position: 'asc' } })).map(
+    ({ text }) => text,
+  )
+}
+
+export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
+  const where = { boardId: eventId, hidden: true }
+  const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
+  const lines = await tx.line.findMany({ where, select: { text: true } })
+  const all = [
+    ...topics.flatMap(({ title, details }) => [title, ...details.split('\n')]),
+    ...lines.map(({ text }) => text),
+    ...(await readParticipantNames(tx, where)).values(),
+  ]
+  return [...new Set(all)].filter(Boolean)
+}
+
+/**
+ * Reads whether each event has the Chatham House Rule or private notes; the events need not exist yet. Without a board,
+ * no one knows whether the Rule applied, so it is also assumed to apply if it is the site's default.
+ */
+export async function readEventPrivacySettings(
+  tx: Tx,
+  eventIds: readonly string[],
+): Promise<(Confidentiality & { id: string })[]> {
+  return tx.$queryRaw`
+    SELECT given."id",
+           e."chathamHouse" IS TRUE OR b."id" IS NULL AND EXISTS (SELECT FROM "Site" WHERE "chathamHouse") AS "chathamHouse",
+           e."notesHidden" IS TRUE AND EXISTS (SELECT FROM "Line" WHERE "boardId" = e."id") AS "privateNotes"
+      FROM unnest(${eventIds}::uuid[]) given("id") LEFT JOIN "Event" e ON e."id" = given."id" LEFT JOIN "Board" b ON b."id" = e."id"`
+}
+
+const content = (text: Rendered) => ({ markdown: text.markdown, tree: asPrismaJson(text.tree) })
+
+/** Notes to create. They are a draft if `publishedAt` is null. */
+export type NewNotes = { eventId: string; text: Rendered; publishedAt: Date | null; extras?: Partial<NotesExtras> }
+
+/**
+ * Creates notes with their topics, and returns the ids of their events. Skips events that already have notes. Uses one
+ * statement, so that the triggers on "Notes" see the topics and run once.
+ * @param saved - the revision and time to store; omit it for an unedited draft generated from a board
+ */
+export async function createManyNotes(
+  tx: Tx,
+  all: readonly NewNotes[],
+  saved?: { revision: number; updatedAt: Date },
+): Promise<Set<string>> {
+  const notes = all.map(({ eventId, text, publishedAt, extras }) => ({
+    ...{ eventId, ...content(text), photos: [], ...extras },
+    ...{ status: publishedAt ? 'published' : 'draft', publishedAt, fromBoard: !saved, revision: 0, ...saved },
+  }))
+  const topics = all.flatMap(({ eventId, text }) => topicRowsOf(eventId, text))
+  const made = await tx.$queryRaw<{ eventId: string }[]>`
+    WITH made AS (
+      INSERT INTO "Notes" ("eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
+        "fromBoard", "revision", "updatedAt", "feedId")
+      SELECT "eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
+        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp()), gen_random_uuid()
+        FROM jsonb_populate_recordset(NULL::"Notes", ${JSON.stringify(notes)}::jsonb)
+      ON CONFLICT DO NOTHING RETURNING "eventId"
+    ), topics AS (
+      INSERT INTO "NotesTopic" ("eventId", "position", "title", "slug", "text", "firstBlock", "lastBlock")
+      SELECT "eventId", "position", "title", "slug", "text", "firstBlock", "lastBlock"
+        FROM jsonb_populate_recordset(NULL::"NotesTopic", ${JSON.stringify(topics)}::jsonb) JOIN made USING ("eventId"))
+    SELECT "eventId" FROM made`
+  return new Set(made.map(({ eventId }) => eventId))
+}
+
+/** Creates notes from a board’s draft. Returns false if there are notes already. */
+export async function createNotes(tx: Tx, eventId: string, text: Rendered): Promise<boolean> {
+  return (await createManyNotes(tx, [{ eventId, text, publishedAt: null }])).has(eventId)
+}
+
+/** Replaces an unedited draft with newly generated text. False if there is no such draft, or its text is the same. */
+export async function replaceUntouchedDraft(tx: Tx, eventId: string, text: Rendered, now: Date): Promise<boolean> {
+  const filled = await tx.notes.updateMany({
+    where: { eventId, status: 'draft', fromBoard: true, markdown: { not: text.markdown } },
+    data: { ...content(text), revision: { increment: 1 }, updatedAt: now },
+  })
+  if (filled.count === 1) await syncNotesTopics(tx, eventId, text)
+  return filled.count === 1
+}
+
+export async function isUntouchedDraft(tx: Tx, eventId: string): Promise<boolean> {
+  return (await tx.notes.count({ where: { eventId, status: 'draft', fromBoard: true } })) > 0
+}
+
+/** An update to notes. Fields that are omitted keep their value. */
+export type NotesChange = {
+  text?: Rendered
+  extras?: Partial<NotesExtras>
+  status?: NotesStatus
+  publishedAt?: Date | null
+  now: Date
+}
+
+/** Saves notes, unless they were changed since `revision`. Returns false if they were. */
+export async function updateNotes(tx: Tx, eventId: string, revision: number, change: NotesChange): Promise<boolean> {
+  const { text, extras, status, publishedAt, now } = change
+  const werePublic = await areTopicsPublic(tx, eventId)
+  const saved = await tx.notes.updateMany({
+    where: { eventId, revision },
+    data: {
+      ...(text && content(text)),
+      ...extras,
+      ...(status && { status }),
+      ...(publishedAt !== undefined && { publishedAt }),
+      fromBoard: false,
+      revision: { increment: 1 },
+      updatedAt: now,
+    },
+  })
+  if (saved.count === 1 && text) await syncNotesTopics(tx, eventId, text, werePublic)
+  return saved.count === 1
+}
+
+/** Unpublishes notes, whatever their revision. Returns false if they were not published. */
+export async function markNotesUnpublished(tx: Tx, eventId: string, now: Date): Promise<boolean> {
+  const data = { status: 'draft', publishedAt: null, revision: { increment: 1 }, updatedAt: now } as const
+  return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
+}
+
+export async function wereNotesEmailedBefore(
+  tx: Tx,
+  to: Pick<NotesRequest, 'eventId' | 'email'>,
+  time: Date,
+): Promise<boolean> {
+  return (await tx.notesRequest.count({ where: { ...to, sentAt: { lt: time } } })) > 0
+}

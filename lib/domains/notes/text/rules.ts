@@ -1,0 +1,264 @@
+import type { EventStatus } from '#domains/events/rules-status'
+import { formatMonthAndDay, wholeMinutesOf } from '#lib/date-format'
+import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
+import { isTooSlowToParse } from '#lib/markdown/limits'
+import { isWebUrl } from '#lib/markdown/urls'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { leadingUrlOf } from '#lib/unicode'
+import { draftCountOf, draftHeadingOf, draftWords, groupedLineKinds } from './rules-headings.ts'
+
+/** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
+export type DraftLine = {
+  kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
+  text: string
+  owner?: string
+  due?: string
+}
+
+/**
+ * A topic for the draft. `votes` is null if votes are secret, and `discussedOrder` is null if it was not discussed.
+ * `merged` has the titles of topics merged into it. `questions` has the details of all these topics, as Markdown.
+ */
+export type DraftTopic = {
+  title: string
+  votes: number | null
+  spentMs: number
+  discussedOrder: number | null
+  /** The number of the table that discussed it, if the room was split into tables. */
+  table?: number
+  tableName?: string | undefined
+  lines: readonly DraftLine[]
+  merged?: readonly string[]
+  questions?: readonly string[]
+}
+
+/** A board's content for the notes: its topics in the order proposed, and the takeaways of its closing round. */
+export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
+
+const truncationNotice = () => `*${t('There was more than fits here. The rest is on the board.')}*`
+
+function formatTimeSpent(ms: number): string {
+  const minutes = wholeMinutesOf(ms)
+  return minutes < 1 ? draftWords().underAMinute : draftCountOf(minutes, 'minutes')
+}
+
+const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
+
+const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
+
+/**
+ * Writes a URL as a Markdown autolink. Percent-encodes characters that could be markup, except the `~` in `#:~:text=`,
+ * which browsers recognize only unencoded.
+ */
+function toMarkdownAutolink(url: string): string {
+  return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
+}
+
+/** The limit for markup characters in a URL. More of them, or unbalanced brackets, slow down the Markdown parser. */
+const maxMarkupCharacters = 30
+const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
+
+/** A Markdown autolink for a board item that is only a URL. Percent-encodes as few characters as possible. */
+function toMinimallyEncodedAutolink(url: string): string {
+  const signs = url.match(/[*_~(!]/g)?.length ?? 0
+  return signs > maxMarkupCharacters || !balancedParentheses.test(url)
+    ? toMarkdownAutolink(url)
+    : `<${url.replace(/[`[\]<>\\|{}^"]/g, percentEncode)}>`
+}
+
+/** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
+type Escaper = ((text: string) => string) & { links?: true }
+
+/** Makes an escaper also link URLs. During escaping, NUL stands in for each URL, as users' text never contains NUL. */
+function withAutolinks(asText: (text: string) => string): Escaper {
+  const escapeText = (text: string) => {
+    const links: string[] = []
+    const replaceUrls = (part: string): string =>
+      part.replace(urlPattern, (found) => {
+        const url = leadingUrlOf(found)
+        if (!URL.canParse(url)) return found
+        links.push(toMarkdownAutolink(url))
+        return `\0${replaceUrls(found.slice(url.length))}`
+      })
+    return asText(replaceUrls(text))
+      .replace(/\0/g, () => links.shift() ?? '')
+      .trim()
+  }
+  return Object.assign(escapeText, { links: true as const })
+}
+
+/** An indented action has no "Actions" heading above it, so it gets a checkbox. */
+const toListItems = (lines: readonly DraftLine[], escapeText: Escaper, indent = '') =>
+  lines.map(
+    (line) =>
+      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${boardLineToMarkdown(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
+  )
+
+export const lineMarkdown = (line: DraftLine, indent = ''): string =>
+  toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
+
+function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): string {
+  return escapeText.links && kind === 'link' && isWebUrl(text) ? toMinimallyEncodedAutolink(text) : escapeText(text)
+}
+
+function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
+  const parts = [
+    owner && escapeText(owner),
+    due && `${draftWords().due} ${formatMonthAndDay(new Date(due), 'UTC')}`,
+  ].filter(Boolean)
+  return parts.length > 0 ? ` (${parts.join(', ')})` : ''
+}
+
+const mergedTopicsLine = (topic: DraftTopic, escapeText: Escaper) =>
+  topic.merged?.length ? `${draftWords().togetherWith} ${topic.merged.map(escapeText).join('; ')}` : ''
+
+const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [draftCountOf(votes, 'votes')])
+
+function tableOf({ table, tableName }: DraftTopic): string[] {
+  if (!table) return []
+
+  const numbered = `${draftWords().table} ${table}`
+  return [tableName ? `${numbered} (${escapeAllMarkdown(tableName)})` : numbered]
+}
+
+/**
+ * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.
+ * Escapes their Markdown if it would be slow to parse.
+ */
+function toBlockQuote(question: string, escapeText: Escaper, indent = ''): string {
+  const lines = question.trim().split(/\r\n?|\n/)
+  const isCheap = escapeText.links && !isTooSlowToParse(question)
+  return lines.map((line) => `${indent}> ${isCheap ? line : escapeText(line)}`.trimEnd()).join('\n')
+}
+
+function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] {
+  const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
+  const blocks = [
+    `## ${escapeText(topic.title)}`,
+    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...tableOf(topic)].join(', ')}*`,
+    mergedTopicsLine(topic, escapeText),
+    ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText)),
+    toListItems(of('note'), escapeText).join('\n'),
+  ]
+  for (const kind of groupedLineKinds) {
+    const lines = of(kind)
+    if (lines.length > 0) blocks.push(`### ${draftHeadingOf(kind)}`, toListItems(lines, escapeText).join('\n'))
+  }
+  return blocks.filter(Boolean)
+}
+
+function undiscussedTopicBlocks(topics: readonly DraftTopic[], escapeText: Escaper, heading: string): string[] {
+  if (topics.length === 0) return []
+  const items = topics
+    .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
+    .flatMap((topic) => [
+      `- ${[escapeText(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
+      ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText, '  ')),
+      ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, escapeText)}`] : []),
+      ...toListItems(topic.lines, escapeText, '  '),
+    ])
+  return [`## ${heading}`, items.join('\n')]
+}
+
+/** The "Takeaways" section for the board's closing round. The notes page doesn't show it as a topic. */
+function closingRoundBlocks(takeaways: readonly string[], escapeText: Escaper): string[] {
+  return takeaways.length > 0
+    ? [`## ${draftHeadingOf('takeaway')}`, takeaways.map((text) => `- ${escapeText(text)}`).join('\n')]
+    : []
+}
+
+const withoutQuestions = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
+
+function truncateBlocks(blocks: readonly string[], longest: number): string[] {
+  let length = 0
+  const fits = blocks.findIndex((block) => {
+    length += block.length + 2
+    return length > longest
+  })
+  return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice()]
+}
+
+/**
+ * `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics.
+ * "0 votes" is only written with `zeroVotes`.
+ */
+export type DraftStyle = { longest: number; links: boolean; left?: string; zeroVotes?: boolean }
+
+/** The default format of draft notes. Its length stays below the limit of lib/markdown, leaving room for edits. */
+export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
+
+/**
+ * Builds the draft notes as Markdown: first the discussed topics with their votes, time, details and items, then the
+ * closing round, then the undiscussed topics by votes. Returns an empty string if there is no content.
+ * @param topics - in the order in which they were proposed
+ * @param closing - the takeaways of the closing round
+ */
+export function buildNotesDraftMarkdown(
+  topics: readonly DraftTopic[],
+  style: DraftStyle = defaultDraftStyle,
+  closing: readonly string[] = [],
+): string {
+  const shown = style.zeroVotes ? topics : topics.map((topic) => ({ ...topic, votes: topic.votes || null }))
+  const taken = shown.filter((topic) => topic.discussedOrder !== null)
+  const inOrder = taken.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
+  const left = shown.filter((topic) => topic.discussedOrder === null)
+  const write = (asText: Escaper) => {
+    const escapeText = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
+    const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
+      ...first.flatMap((topic) => discussedTopicBlocks(topic, escapeText)),
+      ...closingRoundBlocks(closing, escapeText),
+      ...undiscussedTopicBlocks(rest, escapeText, style.left ?? draftHeadingOf('notReached')),
+    ]
+    // Shorten a long draft by dropping the details of undiscussed topics, then all details, and only then notes.
+    const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
+    const blocks =
+      withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
+      truncateBlocks(blocksOf(withoutQuestions(inOrder), withoutQuestions(left)), style.longest)
+    return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
+  }
+  const draft = write(escapeMarkdown)
+  // Brackets slow down the parser even if they aren't markup. If the draft would parse too slowly, escape all markup.
+  return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
+}
+
+/**
+ * Checks that an event's notes may be started. Fails while its board is open, because notes started then would not be
+ * replaced by the draft that is generated when the board closes.
+ */
+export function checkMayStartNotes(
+  meeting: { startsAt: Date; status: EventStatus; board: 'before' | 'running' | 'closed' | null },
+  now: Date,
+): Result<null> {
+  if (meeting.status === 'cancelled')
+    return fail('conflict', 'event-cancelled', t('This event was canceled, so it has no notes.'))
+  if (now < meeting.startsAt)
+    return fail('conflict', 'meeting-ahead', t('This event hasn’t started yet. You can write notes once it does.'))
+  if (meeting.board === 'running')
+    return fail('conflict', 'board-running', t('The board is still open. Close it to get a draft of the notes.'))
+  return ok(null)
+}
+
+/** Whether the answer of `checkMayStartNotes` is that only the open board is in the way. */
+export function waitsForBoard(start: Result<null>): boolean {
+  return !start.ok && start.failure.code === 'board-running'
+}
+
+export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
+
+/**
+ * Checks that notes may be published; every way of publishing them calls this. If no organizer has reviewed the text,
+ * as in an import, pass the event's confidentiality settings as `unreviewed`.
+ */
+export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
+  if (markdown.trim() === '')
+    return fail('invalid', 'notes-empty', t('There’s nothing to publish yet. Write something first.'))
+  const review = (why: string) => fail('conflict', 'review-needed', why)
+  if (unreviewed?.some(({ chathamHouse }) => chathamHouse))
+    return review(
+      t('The Chatham House Rule may apply, so these notes stay a draft. Remove any names, then publish them.'),
+    )
+  if (unreviewed?.some(({ privateNotes }) => privateNotes))
+    return review(t('This event’s board has private notes, so this text stays a draft. Review it, then publish it.'))
+  return ok(null)
+}

@@ -1,0 +1,89 @@
+import type { Root } from 'hast'
+import type { EventWithCover } from '#domains/events/pictures/view'
+import type { EventView } from '#domains/events/view'
+import type { MissingItem } from '#domains/notes/text/rules-missing-board-items'
+import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
+import { topicRangesOf } from '#domains/notes/topics/rules'
+import { isShownAsTopic } from '#domains/notes/topics/view-group-blocks-by-label'
+import type { PictureView } from '#domains/site/pictures/rules'
+import { textOf } from '#lib/markdown/excerpt'
+
+export { excerptOf } from '#lib/markdown/excerpt'
+
+export type NotesStatus = 'draft' | 'published'
+
+/** The event fields that the notes page shows. Times are ISO strings in UTC. */
+export type NotesEvent = Pick<
+  EventView,
+  | 'id'
+  | 'slug'
+  | 'title'
+  | 'status'
+  | 'mode'
+  | 'startsAt'
+  | 'endsAt'
+  | 'overAt'
+  | 'timeZone'
+  | 'hasTime'
+  | 'place'
+  | 'links'
+>
+
+export type NotesExtras = {
+  photos: PictureView[]
+  recordingUrl: string | null
+  slidesUrl: string | null
+  came: number | null
+}
+
+export type NotesView = {
+  event: NotesEvent
+  covered: EventWithCover
+  extras: NotesExtras
+  status: NotesStatus
+  tree: Root
+  publishedAt: string | null
+  /** True once the event's board is closed. */
+  hadClosingRound: boolean
+  boardHasTopics: boolean
+  mayEdit: boolean
+}
+
+/** The notes in the editor; `notes` is null if they were not started. */
+export type NotesForEditor = {
+  event: NotesEvent
+  board: 'before' | 'running' | 'closed' | null
+  notes: {
+    markdown: string
+    tree: Root
+    status: NotesStatus
+    revision: number
+    updatedAt: string
+    extras: NotesExtras
+  } | null
+  /** How many people came, as on the event’s page. */
+  came: number | null
+  /** A recap to post on social media. Null unless the notes are public. */
+  recap: string | null
+  mayPublish: boolean
+  /** Texts that a moderator hid on the board, but that are still in the notes. Editors are asked to remove them. */
+  hiddenWords: string[]
+  /** Items of the closed board that are missing from the saved notes. */
+  missing: MissingItem[]
+  /** Why notes cannot be started now; null if they can. */
+  notYet: string | null
+  /** The event has started, and its board is still running. */
+  waitsForBoard: boolean
+  /** The notes wait for the board, and the viewer may close it. Note-takers may not. */
+  mayCloseBoard: boolean
+}
+
+export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[]): string[] {
+  return filterTextsContainedIn(tree.children.map(textOf).join(' '), words)
+}
+
+export function topicTitlesOf(tree: Root): string[] {
+  return topicRangesOf(tree)
+    .filter(isShownAsTopic)
+    .map(({ title }) => title)
+}

@@ -1,0 +1,124 @@
+import { countUnconfirmedSubscribers } from '#domains/people/subscriptions/store'
+import { hasSimilarNameSql, personMatchesSql } from '#domains/search/store'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
+import {
+  type ListedPerson,
+  type ManagedPerson,
+  type PeopleFilter,
+  type PeoplePage,
+  type PeopleQuery,
+  type PeopleSort,
+  peopleFilters,
+  showsSubscriptions,
+} from './view.ts'
+
+const pageSize = 50
+
+const columns = {
+  id: true,
+  name: true,
+  email: true,
+  role: true,
+  createdAt: true,
+  nameHidden: true,
+  removedAt: true,
+  tags: true,
+} as const
+
+/**
+ * SQL subquery for everyone with an account or a subscription, once each. An opt-out by a guest who never subscribed is
+ * stored as a subscription whose `endedAt` equals its `confirmedAt`. Such a row gets a null `source`.
+ */
+const allPeopleSql = Prisma.sql`(
+  SELECT coalesce(p."id", s."id") AS "id", coalesce(nullif(p."name", ''), s."name", '') AS "name", "email",
+         coalesce(p."role"::text, 'subscriber') AS "role", coalesce(p."createdAt", s."confirmedAt") AS "createdAt",
+         p."nameHidden" IS TRUE AS "nameHidden", p."removedAt", coalesce(p."tags", '{}') AS "tags",
+         s."id" IS NOT NULL AND s."endedAt" IS NULL AS "subscribed", s."confirmedAt", s."endedAt", s."importedFrom",
+         CASE WHEN s."endedAt" IS DISTINCT FROM s."confirmedAt" THEN s."source" END AS "source",
+         s."undeliverable" IS TRUE AS "undeliverable"
+    FROM "Person" p FULL JOIN "Subscription" s USING ("email")) p`
+
+const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
+  // On a site for members only, a former subscriber can still sign in, so organizers must see them.
+  everybody: Prisma.sql`p."removedAt" IS NULL
+    AND (p."role" <> 'subscriber' OR p."subscribed" OR EXISTS (SELECT FROM "Site" WHERE "access" = 'members'))`,
+  organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
+  subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
+  unsubscribed: Prisma.sql`p."endedAt" IS NOT NULL`,
+  removed: Prisma.sql`p."removedAt" IS NOT NULL`,
+}
+
+async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
+  const counts = peopleFilters.map(
+    (show) => Prisma.sql`count(*) FILTER (WHERE ${filterConditions[show]})::int AS ${Prisma.raw(show)}`,
+  )
+  const [row] = await db().$queryRaw<[PeoplePage['counts']]>`SELECT ${Prisma.join(counts)} FROM ${allPeopleSql}`
+  return row
+}
+
+/**
+ * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
+ * similar names. During a search, the filter `everybody` includes former subscribers on any site.
+ */
+export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql): Promise<PeoplePage> {
+  const { search, show } = query
+  const among = search && show === 'everybody' ? Prisma.sql`p."removedAt" IS NULL` : filterConditions[show]
+  const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query, visitCounts)
+  const [exact, counts, unconfirmed] = await Promise.all([
+    read(personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)),
+    countPeopleByFilter(),
+    countUnconfirmedSubscribers(),
+  ])
+  const listed = search && exact.found === 0 ? await read(hasSimilarNameSql(Prisma.sql`p`, search)) : exact
+  return { ...listed, similar: listed.found > exact.found, counts, unconfirmed }
+}
+
+function orderSql(sort: PeopleSort | undefined): Prisma.Sql {
+  const byName = Prisma.sql`${alphabeticalSql(`coalesce(nullif("name", ''), "email")`)}, "id"`
+
+  if (sort === 'newest') return Prisma.sql`"since" DESC, "email"`
+  return sort === 'came' ? Prisma.sql`"came" DESC NULLS LAST, ${byName}` : Prisma.sql`"role" <> 'organizer', ${byName}`
+}
+
+/** Counts and lists in one statement, because comparing names is slow. A page number beyond the end returns the last page. */
+async function readPeoplePage(
+  condition: Prisma.Sql,
+  { show, sort, page: wanted }: PeopleQuery,
+  visitCounts: Prisma.Sql,
+): Promise<Pick<PeoplePage, 'people' | 'page' | 'pages' | 'found'>> {
+  const since = showsSubscriptions(show) ? Prisma.sql`coalesce("endedAt", "confirmedAt")` : Prisma.sql`"createdAt"`
+  const order = orderSql(sort)
+  // Only this order needs everyone's visits. The others count them for one page.
+  const allVisits = sort === 'came' ? Prisma.sql`LEFT JOIN ${visitCounts} c ON c."personId" = "id"` : Prisma.empty
+
+  const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
+    WITH matches AS (
+      SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
+             "undeliverable" FROM ${allPeopleSql} WHERE ${condition}),
+    total AS (SELECT count(*)::int AS "found" FROM matches),
+    page AS (SELECT matches.* FROM matches ${allVisits} ORDER BY ${order}
+      LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total))
+    SELECT *, (SELECT "found" FROM total), coalesce((SELECT c."came" FROM ${visitCounts} c WHERE c."personId" = page."id"), 0) AS "came"
+      FROM page ORDER BY ${order}`
+
+  const found = people[0]?.found ?? 0
+  const pages = Math.max(1, Math.ceil(found / pageSize))
+  return { people, page: Math.min(wanted, pages), pages, found }
+}
+
+/** A person's details for organizers. Also finds blocked people. */
+export async function readPersonDetails(id: string): Promise<ManagedPerson | null> {
+  return db().person.findUnique({ where: { id }, select: columns })
+}
+
+export async function saveTags(tx: Tx, personId: string, tags: string[]): Promise<void> {
+  await tx.person.update({ where: { id: personId }, data: { tags } })
+}
+
+export async function listOrganizerEmails(tx: Tx): Promise<string[]> {
+  const where = { role: 'organizer', removedAt: null } as const
+  const rows = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
+  return rows.map(({ email }) => email)
+}

@@ -1,0 +1,144 @@
+import { enqueueMail } from '#domains/mail/outbox'
+import { checkMayJoin } from '#domains/people/person/membership'
+import { personBlockedError } from '#domains/people/person/rules'
+import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { checkToken, readToken } from '#lib/auth/token'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { findRequestContext } from '#lib/http/request-context'
+import { enqueueJob } from '#lib/jobs/queue'
+import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
+import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeTokenScope } from './rules.ts'
+import type { SubscriptionAction } from './schema.ts'
+import * as store from './store.ts'
+import type { FormSource, SubscriptionSource } from './view.ts'
+
+/**
+ * Sends the email that asks someone to confirm their subscription to future events (rule 4 in docs/architecture.md).
+ * Behaves the same for every email address, even over the hourly limit, so as not to reveal who is subscribed.
+ */
+export async function requestSubscription(input: {
+  email: string
+  source?: FormSource | undefined
+}): Promise<Result<null>> {
+  const { email, source = 'api' } = input
+  return transaction(async (tx) => {
+    const requestId = await store.createSubscriptionRequest(tx, { email, source })
+    await enqueueMail(tx, { kind: 'subscribe-request', to: email, payload: { requestId }, limit: 'request' })
+    return ok(null)
+  })
+}
+
+/**
+ * Subscribes someone who has just confirmed their email address, within the caller's transaction.
+ * @param confirmedFrom - their IP address, as proof of consent; defaults to that of the current request
+ */
+export async function subscribeConfirmedEmail(
+  tx: Tx,
+  agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
+  confirmedFrom: string | null = findRequestContext()?.address ?? null,
+): Promise<void> {
+  await store.upsertSubscription(tx, { ...agreement, confirmedAt: await readDatabaseTime(tx), confirmedFrom })
+
+  const subscriptionId = await store.findActiveSubscriptionId(tx, agreement.email)
+  if (subscriptionId) await enqueueJob(tx, 'invite-subscriber', { subscriptionId })
+}
+
+/** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */
+export async function applySubscriptionLinkAction(text: string, action: SubscriptionAction): Promise<Result<null>> {
+  if (action === 'confirm') return confirmSubscription(text)
+  return action === 'undo' ? undoUnsubscribe(text) : unsubscribe(text)
+}
+
+/** Confirms a subscription request. Signs no one in and creates no account. */
+async function confirmSubscription(text: string): Promise<Result<null>> {
+  const token = readToken(text)
+  if (!token) return badSubscriptionLink()
+  return transaction(async (tx) => {
+    const request = await store.findSubscriptionRequest(tx, token.id)
+    if (!request || checkToken(token, subscribeRequestTokenScope(request), await readDatabaseTime(tx)) !== 'good')
+      return badSubscriptionLink()
+    if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
+    const admitted = await checkMayJoin(tx, request.email)
+    if (!admitted.ok) return admitted
+    // Read the request again under the lock, because this address's data may have been deleted in the meantime.
+    if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
+    const { email, source, createdAt: askedAt, importedFrom, name } = request
+    await subscribeConfirmedEmail(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
+    return ok(null)
+  })
+}
+
+/**
+ * Reads the id from an unsubscribe token; null if the token is invalid. The id belongs either to a subscription, which
+ * may have been deleted, or to a past guest who gets emails without having subscribed.
+ */
+function idFromUnsubscribeToken(text: string): string | null {
+  const token = readToken(text)
+  return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null
+}
+
+/** Ends a subscription by its unsubscribe token. Idempotent, and succeeds even if the subscription was deleted. */
+export async function unsubscribe(text: string): Promise<Result<null>> {
+  const id = idFromUnsubscribeToken(text)
+  if (id === null) return badSubscriptionLink()
+  return transaction(async (tx) => {
+    const now = await readDatabaseTime(tx)
+    const recipient = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
+    if (recipient) await store.optOutOfEmails(tx, recipient.email, now)
+    return ok(null)
+  })
+}
+
+async function undoUnsubscribe(text: string): Promise<Result<null>> {
+  const id = idFromUnsubscribeToken(text)
+  if (id === null) return badSubscriptionLink()
+  return transaction(async (tx) => {
+    const subscription = await store.lockSubscription(tx, id)
+    if (subscription?.endedAt === null) return ok(null)
+    if (!subscription || !canUndoUnsubscribe(subscription, await readDatabaseTime(tx)))
+      return fail('conflict', 'undo-expired', t('It’s too late to undo this. Sign up again instead.'))
+    await store.restoreSubscription(tx, subscription.id)
+    return ok(null)
+  })
+}
+
+/** Subscribes or unsubscribes a member, without a confirmation email. Idempotent. */
+export async function setOwnSubscription(
+  actor: Actor,
+  to: 'on' | 'off',
+  source: 'settings' | 'rsvp' = 'settings',
+): Promise<Result<null>> {
+  if (actor.kind !== 'member') return signInFirst()
+  return transaction(async (tx) => {
+    const person = await lockPerson(tx, actor.id)
+    if (person?.removedAt !== null) return personBlockedError()
+    const now = await readDatabaseTime(tx)
+    if (to === 'on') await subscribeConfirmedEmail(tx, { email: person.email, source, askedAt: now })
+    else await store.optOutOfEmails(tx, person.email, now)
+    return ok(null)
+  })
+}
+
+/** Unsubscribes someone, and deletes their email address and the proof of consent. Idempotent. */
+export async function removeSubscriber(actor: Actor, id: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can remove subscribers.'))
+  return transaction(async (tx) => {
+    if (await store.deleteSubscription(tx, id))
+      await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
+    return ok(null)
+  })
+}
+
+/** Takes back asking someone to subscribe. On a site for members only, that also ends their right to sign in. Idempotent. */
+export async function withdrawSubscriptionRequest(actor: Actor, email: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can remove subscribers.'))
+
+  return transaction(async (tx) => {
+    if (await store.deleteRequestsOfOrganizers(tx, email))
+      await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
+    return ok(null)
+  })
+}

@@ -1,0 +1,64 @@
+import { mayEditLibrary } from '#domains/resources/library/policy'
+import { readShelfItems } from '#domains/resources/library/shelves'
+import { listStartHere } from '#domains/resources/library/start-here'
+import { listLibraryItems } from '#domains/resources/library/store-library'
+import { type Library, type LibraryItem, libraryKinds, type TypeShelf } from '#domains/resources/library/view-library'
+import { listLatestMentions } from '#domains/resources/mentions/store-latest'
+import type { TopicWithItems } from '#domains/resources/mentions/view'
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx } from '#lib/db/client'
+
+const itemsShown = 12
+const itemsPerShelf = 3
+
+/** What the library's first page shows. `more` fills it up while few entries have come up. It never has a draft. */
+export type LibraryFirstPage = { startHere: LibraryItem[]; topics: TopicWithItems[]; more: LibraryItem[] }
+
+export async function getLibraryFirstPage(_actor: Actor): Promise<LibraryFirstPage> {
+  const [startHere, topics] = await Promise.all([listStartHere(db()), listLatestTopicsWithItems(db())])
+
+  const cameUp = topics.flatMap(({ items }) => items)
+  const room = itemsShown - cameUp.length
+  if (cameUp.length === 0 || room === 0) return { startHere, topics, more: [] }
+
+  const shown = idsOnFirstPage({ startHere, topics, more: [] })
+  const latest = await listLibraryItems(db(), {}, 'reading', { offset: 0, limit: shown.size + room })
+  return { startHere, topics, more: latest.filter(({ id }) => !shown.has(id)).slice(0, room) }
+}
+
+/** One shelf for each type that `library` has, or none if it is short enough to read as one list. */
+export async function getTypeShelves(actor: Actor, { found, kinds }: Library): Promise<TypeShelf[]> {
+  if (found <= itemsShown) return []
+
+  // With drafts for organizers, like the counts and the lists that the shelves lead to.
+  const drafts = mayEditLibrary(actor)
+  return Promise.all(
+    kinds.map(async ({ kind, count }) => {
+      const shown = await readShelfItems(db(), { kinds: [kind], drafts }, itemsPerShelf)
+      return { title: libraryKinds()[kind].many, kind, count, ...shown }
+    }),
+  )
+}
+
+export function idsOnFirstPage({ startHere, topics, more }: LibraryFirstPage): Set<string> {
+  return new Set([...startHere, ...topics.flatMap(({ items }) => items), ...more].map(({ id }) => id))
+}
+
+/** The entries that came up last in published notes, each under the topic in which it did. */
+export async function listLatestTopicsWithItems(tx: Tx): Promise<TopicWithItems[]> {
+  const mentions = await listLatestMentions(tx, itemsShown)
+  if (mentions.length === 0) return []
+
+  const ids = mentions.map(({ itemId }) => itemId)
+  const items = await listLibraryItems(tx, { ids }, 'title', { offset: 0, limit: ids.length })
+
+  const topics = new Map<string, TopicWithItems>()
+  for (const { itemId, ...place } of mentions) {
+    const item = items.find(({ id }) => id === itemId)
+    if (!item) continue
+
+    const key = `${place.slug}/${place.topic}`
+    topics.set(key, { ...place, items: [...(topics.get(key)?.items ?? []), item] })
+  }
+  return [...topics.values()]
+}

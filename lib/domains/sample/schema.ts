@@ -1,0 +1,22 @@
+import { z } from 'zod'
+import { personName } from '#domains/people/person/schema'
+import { accent, accessFields, language } from '#domains/site/schema'
+import { timeZone } from '#lib/dates'
+import { checkbox, emailAddress, label, optional, prose } from '#lib/text'
+import { tField } from '#lib/translation/t'
+
+/** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */
+export const newCommunity = z.object({
+  name: label(tField('The community’s name'), 80),
+  tagline: prose(tField('What you’re about'), 200, 'one').optional(),
+  ownName: personName,
+  email: optional(emailAddress),
+  /** Whether the organizer’s address becomes the public contact address. */
+  isContact: checkbox,
+  language: language.optional(),
+  timeZone,
+  accent,
+  ...accessFields,
+})
+
+export type NewCommunity = z.output<typeof newCommunity>
