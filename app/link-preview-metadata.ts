@@ -12,8 +12,8 @@ import { type EventPageView, type EventView, eventDescriptionExcerptOf, isPast }
 import type { TopicPage } from '#domains/notes/topics/view'
 import { excerptOf, type NotesView, topicTitlesOf } from '#domains/notes/view'
 import { isMembersOnly, type SiteView } from '#domains/site/view'
-import { formatDate, formatEventTime, isFarAhead } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatDate, formatEventTime, isFarAhead } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 // The words and the picture that a chat shows for a link. Chats keep a picture by its address, so the address has a

@@ -6,8 +6,8 @@ import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#domains/e
 import { eventRole } from '#domains/events/roles/schema'
 import type { Actor } from '#lib/auth/actor'
 import type { Result } from '#lib/result'
-import { storedSlug } from '#lib/slugs'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
+import { storedSlug } from '#lib/text/slugs'
 import { runForm } from './run-form.ts'
 
 // The buttons of an event's roles, which are on its page and on that of its notes.

@@ -32,9 +32,9 @@ import { currentSite } from '#domains/site/cached-settings'
 import { mayEditSite } from '#domains/site/policy'
 import { getAboutExcerpt } from '#domains/site/queries'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { zoneName } from '#lib/date-format'
 import { currentActor, currentCookies } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export async function generateMetadata(): Promise<Metadata> {

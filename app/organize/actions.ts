@@ -11,7 +11,7 @@ import { hideSetupChecklist } from '#domains/sample/setup-checklist'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 export async function hideChecklist(): Promise<FormState> {
   const hidden = await runAction(hideSetupChecklist)

@@ -6,8 +6,8 @@ import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { meetingOpensAt } from '#domains/events/rules-meeting-time'
-import { formatMonthAndDay, formatTime } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatMonthAndDay, formatTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 /** Tells a moderator who runs the board before Join opens when the event starts, and where to change that. */

@@ -2,8 +2,8 @@ import { type RefObject, useEffect, useState } from 'react'
 import { showToast } from '#components/ui/toasts.ts'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { maxPictureBytes, pictureTooLarge } from '#domains/site/pictures/rules'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */

@@ -11,7 +11,7 @@ import {
   type HourCycle,
   isFarAhead,
   withZoneName,
-} from '#lib/date-format'
+} from '#lib/time/date-format'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean; mode?: string }
 

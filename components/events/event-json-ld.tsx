@@ -3,9 +3,9 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { isPlaceUndecided } from '#domains/events/venue/rules'
 import { type EventPageView, eventDescriptionExcerptOf } from '#domains/events/view'
 import { isMembersOnly, type SiteView } from '#domains/site/view'
-import { formatWithOffset, localDateOf } from '#lib/dates'
 import { paths } from '#lib/paths'
-import { comma } from '#lib/unicode'
+import { comma } from '#lib/text/unicode'
+import { formatWithOffset, localDateOf } from '#lib/time/dates'
 
 // Not translated in this file: the vocabulary of schema.org.
 

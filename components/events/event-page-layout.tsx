@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import type { EventView } from '#domains/events/view'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { CoverTint, EventCover } from './event-cover.tsx'
 
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */

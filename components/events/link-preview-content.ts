@@ -3,7 +3,7 @@ import { isFull, rsvpCountText, seatsLeftLabelOrEmpty } from '#domains/events/se
 import { type EventView, modeLabel } from '#domains/events/view'
 import { accentShades } from '#domains/site/rules-accent-color'
 import type { SiteView } from '#domains/site/view'
-import { formatDate, formatDay, formatTime, formatUpcomingDay, withZoneName } from '#lib/date-format'
+import { formatDate, formatDay, formatTime, formatUpcomingDay, withZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type PreviewEvent = Pick<

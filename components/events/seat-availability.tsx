@@ -3,8 +3,8 @@ import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { seatModes } from '#domains/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#domains/events/seats-and-waitlist/view'
 import { modeNames, type Pools, type PoolView } from '#domains/events/view'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 /** Shows how many seats are free, or nothing if they are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {

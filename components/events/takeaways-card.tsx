@@ -2,10 +2,10 @@ import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Highlights } from '#domains/notes/highlights/queries'
-import { formatMonth, formatMonthAndDay, isFarAhead } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { cutAtWord, directionOf } from '#lib/text/unicode'
+import { formatMonth, formatMonthAndDay, isFarAhead } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { cutAtWord, directionOf } from '#lib/unicode'
 
 export function TakeawaysCard({ of }: { of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of

@@ -5,8 +5,8 @@ import { Link } from '#components/ui/link.tsx'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type DisplayedTopic = { id: string; title: string; position: number; votes?: number; mine: boolean }

@@ -3,7 +3,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { BackupStatus } from '#domains/health/queries'
-import { formatTimestamp } from '#lib/date-format'
+import { formatTimestamp } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export function BackupSection({ daily, hasCopyTarget, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {

@@ -5,10 +5,10 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Fact, TextKind } from '#domains/import/planned-item-types'
 import type { ImportOptions } from '#domains/import/schema'
 import type { Report, SetRow } from '#domains/import/view'
-import { formatDay } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
+import { formatNumber, withLabel } from '#lib/text/wording'
+import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { formatNumber, withLabel } from '#lib/wording'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { options: ImportOptions; onChange: (part: ImportOptions) => void }

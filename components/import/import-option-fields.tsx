@@ -3,9 +3,9 @@ import { Checkbox, Select } from '#components/ui/field.tsx'
 import { type TextKind, textKinds } from '#domains/import/planned-item-types'
 import type { ImportOptions } from '#domains/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#domains/import/view'
-import { cityOfTimeZone, formatDay } from '#lib/date-format'
+import { compareText } from '#lib/text/unicode'
+import { cityOfTimeZone, formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { compareText } from '#lib/unicode'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }

@@ -9,8 +9,8 @@ import {
   type Report,
   type ReportItem,
 } from '#domains/import/view'
+import { formatNumber, withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { formatNumber, withLabel } from '#lib/wording'
 
 const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { contentId } from './skip-link.tsx'
 
 type PageProps = {

@@ -5,9 +5,9 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { OnPhone, Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#domains/mail/queries'
-import { formatTimestamp } from '#lib/date-format'
+import { withLabel } from '#lib/text/wording'
+import { formatTimestamp } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 type Props = { addresses: readonly SuppressedRecipient[]; zone: string; allow: FormAction }
 

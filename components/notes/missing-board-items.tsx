@@ -15,9 +15,9 @@ import {
   withMissingItems,
 } from '#domains/notes/text/rules-missing-board-items'
 import { perLanguage } from '#lib/language'
+import { directionOf } from '#lib/text/unicode'
+import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
-import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 const kindLabels = perLanguage(() => ({

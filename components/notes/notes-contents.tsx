@@ -2,8 +2,8 @@ import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { notesOutlineOf } from '#domains/notes/topics/view-outline'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The topics of notes as their table of contents, each with a bar for its minutes. Needs the headings' ids. */
 export function NotesContents({ tree }: { tree: Root }): ReactNode {

@@ -6,10 +6,10 @@ import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { topicInNotesPath } from '#domains/notes/topics/view'
 import { type ListedMeeting, type MeetingDetails, splitLatestFromRest } from '#domains/notes/view-list'
-import { formatDate, formatMonthAndDay, formatShortMonthAndDay, isFarAhead } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { cutAtWord, directionOf } from '#lib/text/unicode'
+import { formatDate, formatMonthAndDay, formatShortMonthAndDay, isFarAhead } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { cutAtWord, directionOf } from '#lib/unicode'
 
 const maxShownTopics = 10
 const maxTopicLength = 120

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SearchPill } from '#components/search/search-pill.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength } from '#lib/text-length'
+import { maxQueryLength } from '#lib/text/text-length'
 import { t } from '#lib/translation/t'
 
 /** Searches the topics of published notes. */

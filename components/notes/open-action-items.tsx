@@ -7,10 +7,10 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { OpenAction } from '#domains/notes/action-items/rules'
-import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
+import { formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 const maxExpandedActions = 3
 

@@ -6,9 +6,9 @@ import {
   type OtherDiscussion,
   type OtherDiscussions,
 } from '#domains/notes/topics/view-other-discussions'
-import { formatDayBeside } from '#lib/date-format'
+import { cutAtWord } from '#lib/text/unicode'
+import { formatDayBeside } from '#lib/time/date-format'
 import { tIn } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import { LabeledPart } from './notes-parts.tsx'
 
 const maxQuoteLength = 200

@@ -6,8 +6,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { namesIn } from '#domains/notes/text/rules-find-person-names'
+import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 type Props = {

@@ -8,7 +8,7 @@ import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, fieldId, HintAndErrors, TextArea } from '#components/ui/field.tsx'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
-import { maxPhotoAltLength, tooLongMessage } from '#lib/text-length'
+import { maxPhotoAltLength, tooLongMessage } from '#lib/text/text-length'
 import { t, tIn } from '#lib/translation/t'
 
 type Photo = { url: string; alt: string }

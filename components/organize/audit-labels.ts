@@ -1,8 +1,8 @@
 import { isOfferState, offerStateNames } from '#domains/people/offers/view'
 import type { AuditRow, AuditSubject } from '#domains/site/schema-audit'
 import { perLanguage } from '#lib/language'
+import { withLabel } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 type Act = AuditRow['act']
 

@@ -1,5 +1,5 @@
+import { cutAtWord } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import type { FormValues } from './form-state.ts'
 
 /** An edit conflict: an error message for each field that both editors changed, and the values for the next save. */

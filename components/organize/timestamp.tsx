@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatTimestamp } from '#lib/date-format'
+import { formatTimestamp } from '#lib/time/date-format'
 
 /** A date and time in a table: "Thu, Dec 10, 2026, 6:00 PM". */
 export function Timestamp({ at, zone, hours = true }: { at: Date; zone: string; hours?: boolean }): ReactNode {

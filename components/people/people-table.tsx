@@ -13,11 +13,11 @@ import {
   type PeopleSort,
   showsSubscriptions,
 } from '#domains/people/manage/view'
-import { formatTimestamp } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { formatNumber, withLabel } from '#lib/text/wording'
+import { formatTimestamp } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { formatNumber, withLabel } from '#lib/wording'
 
 type Props = {
   people: readonly ListedPerson[]

@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
 import type { SessionView } from '#domains/people/account/view'
-import { formatMonthAndDay, formatTime } from '#lib/date-format'
+import { formatMonthAndDay, formatTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type Action = (form: FormData) => Promise<void>

@@ -6,9 +6,9 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { guestStateLabels } from '#domains/events/guests/view'
 import type { RsvpState } from '#domains/events/rules-guest-state'
 import type { UpcomingRsvp } from '#domains/events/view'
-import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 const ownStateLabels = perLanguage(() => ({

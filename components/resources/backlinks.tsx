@@ -3,8 +3,8 @@ import { Section } from '#components/layout/page.tsx'
 import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { type Backlink, type Backlinks, linkTargetPathOf } from '#domains/resources/mentions/view'
-import { formatDay } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
+import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 const kindNames = perLanguage(() => ({ topic: t('Topic'), notes: t('Notes'), page: t('Page'), event: t('Event') }))

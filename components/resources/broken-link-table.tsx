@@ -4,8 +4,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { BrokenLink } from '#domains/resources/mentions/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 const sourceKinds = perLanguage(() => ({
   notes: { name: t('Notes'), editor: paths.organizeNotes },

@@ -8,8 +8,8 @@ import {
   libraryKinds,
   librarySorts,
 } from '#domains/resources/library/view-library'
+import { cutAtWord } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import type { LibraryMenu } from './library-menus.tsx'
 
 // Changing one filter keeps the others, and starts at the list's first page.

@@ -3,8 +3,8 @@ import { Badge } from '#components/ui/badge.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { itemKindName, itemPath, type LibraryItem } from '#domains/resources/library/view-library'
 import { minutesToRead } from '#domains/resources/library/view-library-page'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 

@@ -4,8 +4,8 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { EntrySource, EntryView } from '#domains/resources/library/view-library-page'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t, tIn } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null

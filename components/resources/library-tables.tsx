@@ -5,8 +5,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { itemKindName, type LibraryItem } from '#domains/resources/library/view-library'
 import { type DeadLink, linkProblems } from '#domains/resources/link-check/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
 export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { type NextBoard, toTopicTitle } from '#domains/resources/mentions/view'
-import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatUpcomingDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type Props = { title: string; next: NextBoard | null; variant?: 'primary' | 'secondary'; children: ReactNode }

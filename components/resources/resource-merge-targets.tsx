@@ -7,8 +7,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedResource } from '#domains/resources/library/rules-fields'
 import { resourceKinds } from '#domains/resources/library/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = { id: string; others: readonly SavedResource[]; merge: FormAction }
 

@@ -10,8 +10,8 @@ import { resourceKinds } from '#domains/resources/library/view'
 import type { Suggestion } from '#domains/resources/suggestions/rules'
 import type { LinkOfNotes } from '#domains/resources/suggestions/rules-link-of-notes'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t, tIn } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 const listClass = 'border-line border-t'
 

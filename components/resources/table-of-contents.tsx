@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { TableOfContentsItems } from '#domains/resources/library/view-library-page'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
 export function EntryTableOfContents({ contents }: { contents: TableOfContentsItems }): ReactNode {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { IconListRow } from '#components/search/icon-list-row.tsx'
 import type { Discussion, TagView } from '#domains/resources/tags/view'
-import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatMonth } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { displayHostOf } from './library-item-list.tsx'
 

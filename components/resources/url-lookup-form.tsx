@@ -8,8 +8,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { UrlLookup } from '#domains/resources/suggestions/rules'
 import { findUrls } from '#lib/markdown/urls'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = { typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { type IconKind, ItemKindIcon } from './item-kind-icon.tsx'
 
 type Props = {

@@ -4,7 +4,7 @@ import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { Link } from '#components/ui/link.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#domains/search/queries'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text/text-length'
 import { t } from '#lib/translation/t'
 
 /**

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text/text-length'
 import { t, tIn } from '#lib/translation/t'
 import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'

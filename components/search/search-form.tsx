@@ -6,7 +6,7 @@ import { kinds } from '#domains/search/rules-searchable-kinds'
 import { kindFilterValueOf, withKindFilter } from '#domains/search/view-kind-filter'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text/text-length'
 import { t, tIn } from '#lib/translation/t'
 
 const filters = perLanguage(() => [

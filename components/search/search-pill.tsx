@@ -3,7 +3,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
-import { searchTooLongMessage } from '#lib/text-length'
+import { searchTooLongMessage } from '#lib/text/text-length'
 import { t } from '#lib/translation/t'
 
 type Props = Pick<ComponentProps<typeof LimitedTextInput>, 'scope' | 'placeholder' | 'limit' | 'errors'> & {

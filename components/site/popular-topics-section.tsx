@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 const maxTopics = 8
 

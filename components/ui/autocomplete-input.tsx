@@ -2,8 +2,8 @@
 
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { type ReactNode, useState } from 'react'
+import { fold } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { fold } from '#lib/unicode'
 import { Field, type FieldProps } from './field.tsx'
 import { useHydrated } from './use-hydrated.ts'
 

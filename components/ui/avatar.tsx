@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { charactersOf } from '#lib/unicode'
+import { charactersOf } from '#lib/text/unicode'
 import { cx } from './cx.ts'
 import { paleColorStyle } from './pale-color.ts'
 

@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { Icon } from './icon.tsx'
 import { TextLink } from './text-link.tsx'
 

@@ -1,7 +1,7 @@
 import { X } from 'lucide'
 import type { ReactNode } from 'react'
+import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
 import { Link } from './link.tsx'

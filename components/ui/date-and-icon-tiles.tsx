@@ -1,6 +1,6 @@
 import type { IconNode } from 'lucide'
 import type { ReactNode } from 'react'
-import { dateTileOf } from '#lib/date-format'
+import { dateTileOf } from '#lib/time/date-format'
 import { Icon } from './icon.tsx'
 
 /** A small calendar tile with month and day. Screen readers skip it, so write the date beside it. */

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
+import { directionOf, splitWords } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf, splitWords } from '#lib/unicode'
 import { maxDots } from './count-dots-and-bar.tsx'
 import { logoDots } from './logo.tsx'
 

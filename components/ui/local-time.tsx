@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { formatViewerTime } from '#lib/date-format'
+import { formatViewerTime } from '#lib/time/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
 import { useBrowserValue } from './use-browser-value.ts'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { HourCycle } from '#lib/date-format'
+import type { HourCycle } from '#lib/time/date-format'
 import { HourCycleText } from './hour-cycle.tsx'
 
 /** Shows a time in the reader's 12- or 24-hour format. The server doesn't know which, so it sends both versions. */

@@ -1,4 +1,4 @@
-import { wholeMinutesOf } from '#lib/date-format'
+import { wholeMinutesOf } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type TopicTime = { ms: number; table?: number | null | undefined }

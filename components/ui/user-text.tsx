@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 
 /** A plain text that someone typed, with its line breaks and in its own direction. */
 export function UserText({ text }: { text: string }): ReactNode {

@@ -13,7 +13,7 @@ import {
   type Report,
   type SetRow,
 } from '#domains/import/view'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
 import { inLanguage } from '#lib/translation/catalogs'
 import { quoted } from './bootstrap/command-line.mjs'
 

@@ -3,7 +3,7 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { printStep, runCommand } from '#lib/cli/command/steps'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from '#lib/cli/serve/site'
-import { emailAddress } from '#lib/text'
+import { emailAddress } from '#lib/text/schemas'
 
 // npm run organizer -- address: makes this person an organizer and prints a sign-in link. For sites without an organizer, or
 // whose mails do not arrive.

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
-import { escapeHtml } from '#lib/html'
 import { lruCache } from '#lib/lru'
-import { cutAtWord, directionOf } from '#lib/unicode'
+import { escapeHtml } from '#lib/text/html'
+import { cutAtWord, directionOf } from '#lib/text/unicode'
 import { loadSharp } from './load-sharp.ts'
 
 // Not translated in this file: its strings name fonts.

@@ -1,6 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
 import { textOf } from './excerpt.ts'
 
 // The most characters of code to highlight, per block and per text. Highlighting is slow: it runs several regular

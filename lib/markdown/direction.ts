@@ -1,5 +1,5 @@
 import type { ElementContent, Root } from 'hast'
-import { directionOf, hasRightToLeft } from '#lib/unicode'
+import { directionOf, hasRightToLeft } from '#lib/text/unicode'
 import { textOf } from './excerpt.ts'
 
 const blockTag = /^(?:p|h[1-6]|[ou]l|li|blockquote|table|t[dh])$/

@@ -1,5 +1,5 @@
 import type { ElementContent, Root, RootContent } from 'hast'
-import { cutAtWord } from '#lib/unicode'
+import { cutAtWord } from '#lib/text/unicode'
 
 export function textOf(node: RootContent | ElementContent): string {
   if (node.type === 'text') return node.value

@@ -1,5 +1,5 @@
 import type { ElementContent, Root, RootContent } from 'hast'
-import { escapeHtml } from '#lib/html'
+import { escapeHtml } from '#lib/text/html'
 import { withDirections } from './direction.ts'
 import { withTranslatedFootnotes } from './footnotes.ts'
 import { absoluteUrl } from './links.ts'

@@ -1,6 +1,6 @@
+import { leadingUrlOf } from '#lib/text/unicode'
 import { withoutTrackingParameters } from '#lib/tracking'
 import { t } from '#lib/translation/t'
-import { leadingUrlOf } from '#lib/unicode'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type FoundUrl = { at: number; typed: string; url: string }

@@ -100,11 +100,11 @@ export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> 
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|dates|date-format|zone-places|paths|path-classes|env|html|theme-css|wording|language|unicode|log|leading-sentences|tag-key|text|text-length|excel|slugs|singleton|in-parallel|lru|tracking|(?:db|http|images|auth|jobs|metrics|realtime|markdown|calendar|translation)\/.+)\.ts)$/
+  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|paths|path-classes|env|theme-css|language|log|excel|singleton|in-parallel|lru|tracking|(?:text|time|db|http|images|auth|jobs|metrics|realtime|markdown|calendar|translation)\/.+)\.ts)$/
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|path-classes|html|theme-css|wording|language|unicode|leading-sentences|tag-key|text|text-length|slugs|singleton|tracking|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|comments|direction|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki|without-pictures)|http\/(?:handler\/api-operation|color-themes))\.ts$/
+  /^lib\/(?:result|ids|paths|path-classes|theme-css|language|singleton|tracking|(?:text|time)\/[\w-]+|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|comments|direction|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki|without-pictures)|http\/(?:handler\/api-operation|color-themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox with its kinds of email, and the search SQL for pg_trgm.

@@ -91,7 +91,7 @@ test('npm start again: keeps the site if nothing changed or the build fails', as
   expect(same).toMatchObject({ code: 0, said: expect.stringContaining('nothing has changed since') })
   expect(new Set(same.answers)).toEqual(new Set(['200']))
 
-  const undo = change('lib/text.ts', (text) => `${text}// This does not build.\n`)
+  const undo = change('lib/text/schemas.ts', (text) => `${text}// This does not build.\n`)
   const failed = await startAgain()
   undo()
   expect(failed).toMatchObject({ code: 1, said: expect.stringContaining('The production build failed.') })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { librarySlugOf, slugFrom, storedSlug, uniqueSlugMaker } from '#lib/slugs'
+import { librarySlugOf, slugFrom, storedSlug, uniqueSlugMaker } from '#lib/text/slugs'
 
 it.each([
   ['Zürich Café Größe', 'zurich-cafe-grosse'],

@@ -8,9 +8,9 @@ import { toMailHtml } from '#lib/markdown/mail-html'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { findUrls } from '#lib/markdown/urls'
 import { linksIn } from '#lib/markdown/wiki'
-import { slugFrom, topicSlugOf } from '#lib/slugs'
-import { emailAddress, tagList } from '#lib/text'
-import { cutAtWord, directionOf, withAsciiSigns } from '#lib/unicode'
+import { emailAddress, tagList } from '#lib/text/schemas'
+import { slugFrom, topicSlugOf } from '#lib/text/slugs'
+import { cutAtWord, directionOf, withAsciiSigns } from '#lib/text/unicode'
 
 const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 const hrefsIn = (markdown: string) =>

@@ -24,12 +24,12 @@ import { getIsSubscribed } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import type { Actor } from '#lib/auth/actor'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
-import { currentZoneName } from '#lib/date-format'
-import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { formatNumber } from '#lib/text/wording'
+import { currentZoneName } from '#lib/time/date-format'
+import { zoneOptions } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 import {
   askForAddress,
   askForAddressAgain,

@@ -13,9 +13,9 @@ import { getSiteTextsWithResolvedLinks } from '#domains/resources/mentions/queri
 import { getRecommendedBooks } from '#domains/resources/queries-library'
 import { currentSite } from '#domains/site/cached-settings'
 import { mayEditSite } from '#domains/site/policy'
-import { zoneName } from '#lib/date-format'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

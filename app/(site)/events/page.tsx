@@ -30,7 +30,7 @@ import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { currentActor, currentCookies } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 export async function generateMetadata({ searchParams }: PageProps<'/events'>): Promise<Metadata> {

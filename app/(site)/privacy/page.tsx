@@ -20,8 +20,8 @@ import { isMembersOnly, type SiteView } from '#domains/site/view'
 import { env } from '#lib/env'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { joinWithOr } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithOr } from '#lib/wording'
 
 export const generateMetadata = (): Metadata => ({
   title: t('Privacy'),

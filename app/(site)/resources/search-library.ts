@@ -4,7 +4,7 @@ import { type Filter, filterListBySearch } from '#domains/search/queries'
 import type { Actor } from '#lib/auth/actor'
 import { requireRequestContext } from '#lib/http/request-context'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
-import { typedSearchText } from '#lib/text'
+import { typedSearchText } from '#lib/text/schemas'
 
 /** The matches of the library's field. If it had a link, `link` says whether that is in the library. */
 export type LibrarySearch = Filter & { link: (PastedLink & { isKnown: boolean }) | null }

@@ -1,7 +1,7 @@
 import { returnPath } from '#domains/people/person/schema'
 import { parsePastedLink } from '#domains/resources/suggestions/rules-pasted-link'
 import { paths } from '#lib/paths'
-import { typedSearchText } from '#lib/text'
+import { typedSearchText } from '#lib/text/schemas'
 
 /** What was pasted (`url`) or shared, as one text. Android leaves `url` empty, and puts the link into `text`. */
 export function sharedTextOf({ title, url, text }: Record<string, unknown>): string {

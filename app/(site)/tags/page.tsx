@@ -12,7 +12,7 @@ import { mayEditLibrary } from '#domains/resources/library/policy'
 import { getTags } from '#domains/resources/tags/tags'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

@@ -8,7 +8,7 @@ import { getLocalMailPage } from '#domains/mail/queries'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Mailbox') })

@@ -10,8 +10,8 @@ import { Pager } from '#components/organize/pager.tsx'
 import { getAuditLog } from '#domains/site/audit-log'
 import { currentSite } from '#domains/site/cached-settings'
 import { auditQuery, auditSubjects } from '#domains/site/schema-audit'
-import { zoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: audit log'), robots: { index: false } })

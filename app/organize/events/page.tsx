@@ -18,7 +18,7 @@ import { listSeries } from '#domains/events/series/queries'
 import { filterListBySearch } from '#domains/search/queries'
 import { searchQuery } from '#domains/search/schema'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t, tIn } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: events'), robots: { index: false } })

@@ -10,9 +10,9 @@ import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { isOrganizer } from '#lib/auth/actor'
-import { zoneOptions } from '#lib/dates'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
+import { zoneOptions } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: import and export'), robots: { index: false } })

@@ -19,7 +19,7 @@ import { getInboundStatus } from '#domains/mail/bounces-and-inbound-webhook'
 import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#domains/mail/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { again, allAgain, allow, switchReminder, tryNow, tryOut } from './actions.ts'
 

@@ -24,7 +24,7 @@ import { getUnconfirmedImportedPeople } from '#domains/people/subscriptions/quer
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
-import { typedSearchText } from '#lib/text'
+import { typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { add, block, withdraw } from './actions.ts'
 

@@ -10,7 +10,7 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getReports } from '#domains/people/conduct-reports'
 import { currentSite } from '#domains/site/cached-settings'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { saveReport } from './actions.ts'
 

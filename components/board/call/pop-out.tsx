@@ -25,8 +25,8 @@ import { cx } from '#components/ui/cx.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { Id } from '#domains/board/model/state'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 const titleId = 'pop-out-title'
 

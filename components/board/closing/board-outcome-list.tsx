@@ -9,8 +9,8 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { takeawaysOf } from '#domains/board/view/takeaways'
 import type { LineView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The takeaways and decisions from the discussion, and then the actions. */
 export function BoardOutcomeList(): ReactNode {

@@ -9,8 +9,8 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isUndiscussedTopic } from '#domains/board/rules/after-meeting'
 import type { TopicView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t, tIn } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 

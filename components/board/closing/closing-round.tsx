@@ -17,8 +17,8 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { isClosingRoundOpen } from '#domains/board/view/takeaways'
 import type { TakeawayView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
 export function useMayWriteTakeaway(): boolean {

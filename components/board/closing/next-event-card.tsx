@@ -7,8 +7,8 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { useLeftoverTopics } from './carry-over-list.tsx'
 
 /** The next event and, for moderators, how many topics are carried over to it. */

@@ -6,8 +6,8 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { UrlFromNote } from '#domains/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
 

@@ -7,7 +7,7 @@ import { logEntryText, undoneByText } from '#components/board/live/moderator-log
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
-import { formatTime } from '#lib/date-format'
+import { formatTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 /** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */

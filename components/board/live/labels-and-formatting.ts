@@ -1,8 +1,8 @@
 import type { LineKind, Phase, ThumbValue } from '#domains/board/model/state'
 import type { LineView } from '#domains/board/view/view'
-import { formatMonthAndDay } from '#lib/date-format'
 import { perLanguage, siteLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'
+import { formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */

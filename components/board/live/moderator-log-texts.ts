@@ -1,7 +1,7 @@
 import type { ActKind } from '#domains/board/decide/moderator-log'
 import type { ActView } from '#domains/board/view/moderator-log'
+import { cutAtWord } from '#lib/text/unicode'
 import { t, tIn } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import type { BoardIndex } from './board-lookup-maps.ts'
 import { bidiIsolate } from './labels-and-formatting.ts'
 

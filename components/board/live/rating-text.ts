@@ -1,6 +1,6 @@
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
+import { formatRating } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { formatRating } from '#lib/wording'
 
 /** A summary such as "Rated 4.1 out of 5 by 7 people". With too few ratings it gives only their number. */
 export function ratingText(ratings: Ratings): string {

@@ -2,7 +2,7 @@
 
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { TextWithLinks } from './text-with-links.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = {
   eventTitle: string

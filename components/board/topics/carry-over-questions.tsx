@@ -5,8 +5,8 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#domains/board/queries-carry-over'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /**
  * Asks someone whether to bring back their undiscussed topics from earlier events. Works without JavaScript. `ids` are

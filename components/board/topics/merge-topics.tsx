@@ -8,8 +8,8 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#domains/board/model/state'
+import { directionOf, fold } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf, fold } from '#lib/unicode'
 
 const maxTopicsWithoutSearch = 7
 

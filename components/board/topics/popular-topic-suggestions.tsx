@@ -4,8 +4,8 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { isSameTopic } from '#domains/search/rules-title-similarity'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { useFrequentTopics } from './frequent-topics-context.tsx'
 
 const maxSuggestions = 5

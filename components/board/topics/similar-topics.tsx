@@ -8,9 +8,9 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { SimilarTopics as Found } from '#domains/notes/topics/schema-similar-topics'
-import { formatMonth } from '#lib/date-format'
+import { directionOf } from '#lib/text/unicode'
+import { formatMonth } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type SimilarOnBoard = Found['here'][number]
 type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }

@@ -11,8 +11,8 @@ import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { Id } from '#domains/board/model/state'
 import type { LineView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 
 const noLines: readonly LineView[] = []

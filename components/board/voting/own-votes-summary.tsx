@@ -6,8 +6,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#domains/board/model/state'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
 export function ownVotesByTopicOf({

@@ -5,8 +5,8 @@ import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isVisibleTakeaway } from '#domains/board/view/takeaways'
 import type { LineView, TopicView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { useIsOnline } from './how-to-join.tsx'
 
 type Props = {

@@ -4,8 +4,8 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { BoardView, TopicView } from '#domains/board/view/view'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 /** The discussed topics as sticky notes, with their tables and minutes. */
 export function DiscussedTopics({ topics, view }: { topics: readonly TopicView[]; view: BoardView }): ReactNode {

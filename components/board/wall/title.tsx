@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 
 /** The title lengths at which the font gets one step smaller, and two steps smaller. */
 const [long, longest] = [60, 150]

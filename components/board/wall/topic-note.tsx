@@ -6,7 +6,7 @@ import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { Id } from '#domains/board/model/state'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 
 /** A topic as a sticky note. */
 export const TopicNote = memo(function TopicNote({ id }: { id: Id }): ReactNode {

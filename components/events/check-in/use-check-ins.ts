@@ -11,8 +11,8 @@ import {
 } from '#domains/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { postCheckIn } from './post-check-in.ts'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */

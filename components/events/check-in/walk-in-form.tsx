@@ -5,7 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { maxWalkInNameLength, type WalkInInput } from '#domains/events/check-in/view'
-import { tooLongMessage } from '#lib/text-length'
+import { tooLongMessage } from '#lib/text/text-length'
 import { t, tIn } from '#lib/translation/t'
 
 /**

@@ -9,11 +9,11 @@ import type { EventMode } from '#domains/events/schema'
 import { type EventSettings, eventSettings, mapSettings } from '#domains/events/schema-settings'
 import { type EventView, modeLabel } from '#domains/events/view'
 import type { Admission } from '#domains/site/view'
-import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
+import { joinWithAnd } from '#lib/text/wording'
+import { currentZoneName, formatTimeInput } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 
 type EventAndSeriesFields = Pick<
   ManagedEvent,

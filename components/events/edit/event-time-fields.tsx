@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { formatMonthAndDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
 import { useEndFollowsStart } from './use-end-follows-start.ts'
 

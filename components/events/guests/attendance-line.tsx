@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 type Props = { withRsvp: number; total: number | null; past: boolean }
 

@@ -1,7 +1,7 @@
 import type { RsvpState } from '#domains/events/rules-guest-state'
 import type { SeatMode } from '#domains/events/schema'
+import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
 export type GuestCounts = { going: number; waiting: number; toApprove: number }

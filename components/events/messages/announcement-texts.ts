@@ -1,5 +1,5 @@
 import type { AnnouncementState } from '#domains/events/invitations/queries'
-import { formatDay } from '#lib/date-format'
+import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {

@@ -6,8 +6,8 @@ import { OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#domains/events/messages/queries'
 import { paths } from '#lib/paths'
+import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 import { messageStateLabels } from './message-labels.ts'
 
 type Props = {

@@ -7,8 +7,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import type { ReminderView } from '#domains/events/reminders/queries'
 import type { OptionalMail } from '#domains/events/rules-reminders'
-import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 /** The emails in the order in which guests get them. */

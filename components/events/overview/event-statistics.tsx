@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
 import { seatModes } from '#domains/events/schema'
 import type { EventView } from '#domains/events/view'
+import { formatRating } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
-import { formatRating } from '#lib/wording'
 
 type Figure = [label: string, value: ReactNode]
 

@@ -7,9 +7,9 @@ import type { ManagedEvent } from '#domains/events/pages/queries'
 import { seatModes } from '#domains/events/schema'
 import { seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
 import { modeNames } from '#domains/events/view'
-import { formatEventTime } from '#lib/date-format'
+import { withLabel } from '#lib/text/wording'
+import { formatEventTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }

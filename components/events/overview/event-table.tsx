@@ -7,10 +7,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { seats } from '#domains/events/seats-and-waitlist/view'
 import { type EventView, isPast, modeLabel } from '#domains/events/view'
-import { formatTime, formatTimestamp, shortZoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/text/unicode'
+import { formatTime, formatTimestamp, shortZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventTableProps = {

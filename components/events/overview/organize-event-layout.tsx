@@ -3,7 +3,7 @@ import { EventNav, type EventPageKey } from '#components/layout/organize-nav.tsx
 import { Page } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import type { ManagedEvent } from '#domains/events/pages/queries'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 import { EventStatusLine } from './event-status-line.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */

@@ -3,10 +3,10 @@ import { Card } from '#components/ui/card.tsx'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { MIN_RATINGS } from '#domains/board/view/ratings'
 import type { Turnout } from '#domains/notes/feedback/turnout'
-import { formatTimestamp } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
+import { formatRating, withLabel } from '#lib/text/wording'
+import { formatTimestamp } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { formatRating, withLabel } from '#lib/wording'
 import { EventName } from './event-table.tsx'
 
 const barSegments = perLanguage(

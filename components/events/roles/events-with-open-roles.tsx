@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventWithOpenRoles } from '#domains/events/roles/view'
-import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatUpcomingDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export function EventsWithOpenRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type Moderated = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }

@@ -3,8 +3,8 @@ import { CellNote, OnPhone } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { type Moderation, roleNames } from '#domains/events/roles/view'
 import { paths } from '#lib/paths'
+import { joinWithAnd, withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd, withLabel } from '#lib/wording'
 
 export const findModeratorsLabel = (count: number): string =>
   t('{count, plural, one {Find a moderator} other {Find # moderators}}', { count })

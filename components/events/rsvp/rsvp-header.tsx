@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
 import type { EventView } from '#domains/events/view'
 import { paths } from '#lib/paths'
-import { directionOf } from '#lib/unicode'
+import { directionOf } from '#lib/text/unicode'
 
 type Props = { kicker: string; event: EventView; eventPath?: string; children?: ReactNode }
 

@@ -12,8 +12,8 @@ import { formatSettingNames } from '#domains/events/recurrence/rules-inherited-s
 import type { Moderation } from '#domains/events/roles/view'
 import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import type { SeriesDate } from '#domains/events/series/view'
-import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { formatDay, formatMonthAndDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type SeriesDatesProps = {

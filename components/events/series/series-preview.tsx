@@ -4,9 +4,9 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import type { SeriesPlan } from '#domains/events/series/view'
-import { formatDay, formatEventTime } from '#lib/date-format'
+import { joinWithAnd } from '#lib/text/wording'
+import { formatDay, formatEventTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 
 type Props = {
   plan: SeriesPlan

@@ -5,10 +5,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { describePattern } from '#domains/events/recurrence/rules'
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import type { SeriesView } from '#domains/events/series/view'
-import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
+import { formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 export function SeriesTable({ series }: { series: readonly SeriesView[] }): ReactNode {
   return (

@@ -5,8 +5,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { BreakPreview, QuietSeries } from '#domains/events/breaks/queries'
 import { quietSeriesText } from '#domains/events/breaks/view'
+import { joinWithAnd, withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd, withLabel } from '#lib/wording'
 
 /** Asks a signed-in organizer about a quiet series. */
 export function StillMeetingNotice({ series, answer }: { series: QuietSeries; answer: FormAction }): ReactNode {

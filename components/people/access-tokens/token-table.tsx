@@ -6,9 +6,9 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#domains/people/account/schema-access-tokens'
-import { formatTimestamp } from '#lib/date-format'
+import { withLabel } from '#lib/text/wording'
+import { formatTimestamp } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 type Props = { tokens: readonly TokenView[]; zone: string; revoke: FormAction }
 

@@ -6,10 +6,10 @@ import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import type { OfferListQuery } from '#domains/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#domains/people/offers/view'
 import { offerFilters } from '#domains/people/offers/view-forms'
-import { formatMonth } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text-length'
+import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text/text-length'
+import { formatMonth } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
 
 const kindLabels = perLanguage(() => ({

@@ -4,10 +4,10 @@ import { OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedOffer } from '#domains/people/offers/view'
 import { offerSummaryOf } from '#domains/people/offers/view-forms'
-import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { cutAtWord } from '#lib/text/unicode'
+import { formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import { OfferKindLabel } from './offer-details.tsx'
 
 type Props = {

@@ -1,8 +1,8 @@
 import type { Client } from 'pg'
-import { dayAfter, localTimeToInstant } from '#lib/dates'
 import { DatabaseError } from '#lib/db/errors'
 import { shiftedJobTimes } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
+import { dayAfter, localTimeToInstant } from '#lib/time/dates'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
 // that came from the database's clock were stored correctly. This file corrects the shifted times. It runs before the

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/slugs'
+import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/text/slugs'
 import * as store from './store-slugs.ts'
 
 /** A slug made of the date and the title. A number is appended if another event uses or once used that slug. */

@@ -1,7 +1,7 @@
-import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, ok, type Result, wrongField } from '#lib/result'
+import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { withRowsOf } from './rules-with.ts'
 import type { EventMode } from './schema.ts'

@@ -1,8 +1,8 @@
 import { isCommonWord } from '#domains/search/rules-title-similarity'
 import { wordsOf } from '#domains/search/rules-words'
 import { fail, ok, type Result } from '#lib/result'
+import { splitWords } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { splitWords } from '#lib/unicode'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }

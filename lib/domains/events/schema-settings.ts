@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { type Clearable, clearable, label, prose, storableText, storableUrl, webAddress } from '#lib/text'
+import { type Clearable, clearable, label, prose, storableText, storableUrl, webAddress } from '#lib/text/schemas'
 import { type LazyText, tField, tLater } from '#lib/translation/t'
 import { questionsErrorOf } from './rules-rsvp-questions.ts'
 import type { WithRow } from './rules-with.ts'

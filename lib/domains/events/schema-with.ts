@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, label, optional, storableText, storableUrl, webAddress } from '#lib/text'
+import { id, label, optional, storableText, storableUrl, webAddress } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 import { withLimits } from './rules-with.ts'
 

@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import { isValidDateString, timeZone } from '#lib/dates'
 import {
   clearable,
   emailAddress,
@@ -10,7 +9,8 @@ import {
   optionalBoolean,
   prose,
   webAddress,
-} from '#lib/text'
+} from '#lib/text/schemas'
+import { isValidDateString, timeZone } from '#lib/time/dates'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields } from './schema-settings.ts'
 

@@ -1,7 +1,7 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
-import { formatDate } from '#lib/date-format'
-import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
+import { formatDate } from '#lib/time/date-format'
+import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 

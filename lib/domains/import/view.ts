@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
+import { formatNumber, joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { formatNumber, joinWithAnd } from '#lib/wording'
 import type { ItemKind, Meaning, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id } from '#lib/text'
+import { emailAddress, id } from '#lib/text/schemas'
 
 export const mailChoice = z.object({ mailId: id })
 export const addressChoice = z.object({ email: emailAddress })

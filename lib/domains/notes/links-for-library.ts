@@ -15,7 +15,7 @@ import {
 } from '#domains/resources/suggestions/suggestions'
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import type { FetchLimits } from '#lib/http/fetch-external-page'
+import type { FetchLimits } from '#lib/http/outgoing/fetch-external-page'
 import { asWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'

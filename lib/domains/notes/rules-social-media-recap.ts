@@ -1,6 +1,6 @@
-import { formatDay, formatUpcomingDay } from '#lib/date-format'
+import { cutAtWord } from '#lib/text/unicode'
+import { formatDay, formatUpcomingDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 import type { NotesEvent } from './view.ts'
 
 // These limits keep a post under LinkedIn's maximum of 3,000 characters.

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { storedPictureUrl } from '#lib/markdown/links'
-import { clearable, prose, revisionNumber, webAddress } from '#lib/text'
-import { maxPhotoAltLength } from '#lib/text-length'
+import { clearable, prose, revisionNumber, webAddress } from '#lib/text/schemas'
+import { maxPhotoAltLength } from '#lib/text/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
 export const maxPhotos = 24

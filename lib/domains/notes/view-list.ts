@@ -8,7 +8,7 @@ import { firstNoteOf } from '#domains/notes/topics/view-first-note'
 import { isShownAsTopic } from '#domains/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#domains/site/pictures/rules'
 import { excerptOf, textOf } from '#lib/markdown/excerpt'
-import { cutAtWord } from '#lib/unicode'
+import { cutAtWord } from '#lib/text/unicode'
 
 export const meetingsPerPage = 30
 

@@ -18,8 +18,8 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'handed-over' | 'address-from' | 'address-to' | 'address-changed'
 

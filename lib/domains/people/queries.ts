@@ -18,8 +18,8 @@ import type { Prisma } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { byName } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { byName } from '#lib/unicode'
 
 /** The person that a sign-in link is for. `name` is null if the site has none. Null if the link no longer works. */
 export async function getPersonBySignInLink(

@@ -1,6 +1,6 @@
 import { personName } from '#domains/people/person/schema'
 import { fail, ok, type Result } from '#lib/result'
-import { emailAddress } from '#lib/text'
+import { emailAddress } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** A person's profile from a provider, not validated yet. */

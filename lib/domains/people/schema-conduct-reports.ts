@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, hasVisibleText, id, optional, prose, revisionNumber } from '#lib/text'
+import { emailAddress, hasVisibleText, id, optional, prose, revisionNumber } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 
 export const reportBody = z.object({

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox, emailAddress, id } from '#lib/text'
+import { checkbox, emailAddress, id } from '#lib/text/schemas'
 
 /** Deleting one's own account: the typed address, and whether to delete the text of topics and notes too. */
 export const forgetMeBody = z.object({ email: emailAddress, words: checkbox })

@@ -3,8 +3,8 @@ import type { SavedResource } from '#domains/resources/library/rules-fields'
 import { otherNames, resourceBody } from '#domains/resources/library/schema'
 import { librarySort } from '#domains/resources/library/schema-library'
 import { operation } from '#lib/http/handler/api-operation'
-import { distinctTags } from '#lib/tag-key'
-import { id, label, revisionNumber, tagLimits } from '#lib/text'
+import { id, label, revisionNumber, tagLimits } from '#lib/text/schemas'
+import { distinctTags } from '#lib/text/tag-key'
 import { tField, tLater } from '#lib/translation/t'
 
 const count = z.int().min(0)

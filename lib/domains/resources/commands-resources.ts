@@ -11,7 +11,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result } from '#lib/result'
-import { librarySlugOf, numberedSlug } from '#lib/slugs'
+import { librarySlugOf, numberedSlug } from '#lib/text/slugs'
 import { t } from '#lib/translation/t'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', t('We can’t find that in the library.'))

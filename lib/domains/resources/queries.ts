@@ -10,7 +10,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
-import { storedSlug } from '#lib/slugs'
+import { storedSlug } from '#lib/text/slugs'
 import { noSuchResource } from './commands-resources.ts'
 
 /** Library pages without their text, latest first. Only organizers get drafts. */

@@ -5,7 +5,7 @@ import { lockLibrary, resourceFieldsSql } from '#domains/resources/library/store
 import { formerKeyRank } from '#domains/resources/mentions/rules'
 import type { Tx } from '#lib/db/client'
 import { paths } from '#lib/paths'
-import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
+import { librarySlugOf, uniqueSlugMaker } from '#lib/text/slugs'
 import { withoutTrackingParameters } from '#lib/tracking'
 
 /** A resource to add. `slug` defaults to one made from the title, and gets a number if it is taken. */

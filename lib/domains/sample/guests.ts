@@ -1,7 +1,7 @@
 import { sampleGuestDomain } from '#domains/mail/rules'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { slugFrom } from '#lib/slugs'
+import { slugFrom } from '#lib/text/slugs'
 import { comments, guestNames } from '#prisma/seed/people'
 import type { Member } from './simulated-board.ts'
 import * as store from './store.ts'

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { localDateOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
+import { localDateOf } from '#lib/time/dates'
 import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, withoutFilters } from './rules-query.ts'
 import type { ItemKind } from './rules-searchable-kinds.ts'
 import type { SearchAnswer } from './schema.ts'

@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text-length'
+import { maxQueryLength, searchTooLongMessage } from '#lib/text/text-length'
 import { t } from '#lib/translation/t'
 import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
 import {

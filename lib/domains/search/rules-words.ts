@@ -1,7 +1,7 @@
 // Not translated in this file: words that are searched for, and never shown.
 // Turns typed words into queries for the search index. The SQL function `search_words` builds the index to match.
 
-import { fold, hasRightToLeft, splitWords, unspacedScripts } from '#lib/unicode'
+import { fold, hasRightToLeft, splitWords, unspacedScripts } from '#lib/text/unicode'
 import { isCommonWord } from './rules-title-similarity.ts'
 
 /** Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score for having one (`worth`). */

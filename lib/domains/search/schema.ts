@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { itemKinds } from './rules-searchable-kinds.ts'
 
 /** The parameters of a search. Accepts any text; `parseSearchQuery` validates it. */

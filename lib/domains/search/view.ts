@@ -1,5 +1,5 @@
 import { paths } from '#lib/paths'
-import { hasRightToLeft, spacedWord, unspacedScripts } from '#lib/unicode'
+import { hasRightToLeft, spacedWord, unspacedScripts } from '#lib/text/unicode'
 import type { ItemKind } from './rules-searchable-kinds.ts'
 import { mayBeWithinWords, normalizeSearchText } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'

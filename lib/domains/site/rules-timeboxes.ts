@@ -1,5 +1,5 @@
+import { withAsciiSigns } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { withAsciiSigns } from '#lib/unicode'
 
 /** How long a thumb vote on more time is open by default. Browsers need it, so it is not with the schemas of settings. */
 export const defaultThumbVoteSeconds = 20

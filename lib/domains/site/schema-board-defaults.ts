@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox } from '#lib/text'
+import { checkbox } from '#lib/text/schemas'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { defaultThumbVoteSeconds, parseTimeboxes, timeboxesFormatError } from './rules-timeboxes.ts'
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { emailAddress, prose } from '#lib/text'
+import { emailAddress, prose } from '#lib/text/schemas'
+import { cutAtWord } from '#lib/text/unicode'
 import { t, tField } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 
 const maxDomains = 50
 

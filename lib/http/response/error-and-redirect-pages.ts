@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http'
-import { escapeHtml } from '#lib/html'
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
+import { escapeHtml } from '#lib/text/html'
 import { t } from '#lib/translation/t'
 import { problemType, serializeProblemJson, statusOf } from './problem-response.ts'
 

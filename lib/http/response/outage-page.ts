@@ -1,5 +1,5 @@
-import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
+import { escapeHtml } from '#lib/text/html'
 import { themeColorsCss } from '#lib/theme-css'
 import { t } from '#lib/translation/t'
 

@@ -10,7 +10,7 @@ import { handle } from '#lib/http/handler/handle-json-route'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { label } from '#lib/text'
+import { label } from '#lib/text/schemas'
 import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('a route failed')

@@ -5,7 +5,7 @@ import { siteSettings } from '#domains/site/schema'
 import { db } from '#lib/db/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { siteLanguage } from '#lib/language'
-import { compareText } from '#lib/unicode'
+import { compareText } from '#lib/text/unicode'
 import { aMember, valued } from '#tests/support/community/factories'
 
 const save = async (fields: object) =>

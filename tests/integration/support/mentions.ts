@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { slugFrom } from '#lib/slugs'
+import { slugFrom } from '#lib/text/slugs'
 import { anEvent } from '#tests/support/community/factories'
 
 type Made = { id: string; slug: string }

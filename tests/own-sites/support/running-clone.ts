@@ -76,7 +76,7 @@ function replaceNext(folder: string, build: string): string {
 function builder(build: string): string {
   const old = build.split(/[\\/]/).at(-1)
   return `set -e
-if grep -q 'does not build' lib/text.ts; then echo 'It does not build.'; exit 1; fi
+if grep -q 'does not build' lib/text/schemas.ts; then echo 'It does not build.'; exit 1; fi
 cp -a "${build}" "$QUORUM_BUILD"
 rm -rf "$QUORUM_BUILD/quorum-users" "$QUORUM_BUILD/quorum-stamp"
 grep -rl ${old} "$QUORUM_BUILD" | xargs sed -i "s/${old}/$(basename "$QUORUM_BUILD")/g"

@@ -55,7 +55,7 @@ export function translationCallsIn(file: SourceFile) {
 
 /** Commands, logs, the API's document and the sample community stay English. */
 const englishFiles =
-  /^lib\/(?:cli\/|programs\/|db\/|jobs\/|metrics\/|realtime\/|translation\/|(?:env|log|language|zone-places)\.ts)/
+  /^lib\/(?:cli\/|programs\/|db\/|jobs\/|metrics\/|realtime\/|translation\/|(?:env|log|language|time\/zone-places)\.ts)/
 /** A comment that begins with this gives the reason why the next statement or property is English. */
 const englishComment = /(?:\/\/|\/\*\*?) Not translated: .*\n\s*$/
 const englishFileComment = /^\/\/ Not translated in this file: /m

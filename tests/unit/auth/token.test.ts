@@ -3,7 +3,7 @@ import { isSignInCodeFor, signInCodeFor } from '#lib/auth/sign-in-code'
 import { signWithSiteKey } from '#lib/auth/site-key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
 import { useEnv } from '#tests/support/runner/env'
 
 const scope: TokenScope = { purpose: 'rsvp', subject: 'an event ana@example.org', generation: 2 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cityOfTimeZone, formatViewerTime } from '#lib/date-format'
+import { cityOfTimeZone, formatViewerTime } from '#lib/time/date-format'
 
 const start = '2026-12-11T02:00:00Z'
 const end = '2026-12-11T03:00:00Z'

@@ -3,8 +3,8 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
-import { cutAtSentence } from '#lib/leading-sentences'
 import { paths } from '#lib/paths'
+import { cutAtSentence } from '#lib/text/leading-sentences'
 
 const text = (element: ReactElement) => renderToStaticMarkup(element).replace(/<[^>]*>/g, '')
 

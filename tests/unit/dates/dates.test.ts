@@ -9,8 +9,8 @@ import {
   formatTimestamp,
   shortZoneName,
   zoneName,
-} from '#lib/date-format'
-import { clockChangeError, isTimeZone, isValidDateString, localTimeToInstant } from '#lib/dates'
+} from '#lib/time/date-format'
+import { clockChangeError, isTimeZone, isValidDateString, localTimeToInstant } from '#lib/time/dates'
 
 const instant = (date: string, time: string | null, timeZone: string) => {
   const at = localTimeToInstant({ date, time, timeZone })

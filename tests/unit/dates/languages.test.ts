@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
-import { dateTileOf, formatEventTime, formatTimeInput } from '#lib/date-format'
 import { languages, setSiteLanguage, suggestLanguage } from '#lib/language'
-import { formatNumber, joinWithAnd } from '#lib/wording'
+import { formatNumber, joinWithAnd } from '#lib/text/wording'
+import { dateTileOf, formatEventTime, formatTimeInput } from '#lib/time/date-format'
 
 afterEach(() => setSiteLanguage('en-US'))
 

@@ -1,8 +1,8 @@
 import { timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
 import { matchesSuggestion } from '#components/ui/autocomplete-input.tsx'
-import { currentZoneName, zoneName } from '#lib/date-format'
-import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/dates'
+import { currentZoneName, zoneName } from '#lib/time/date-format'
+import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/time/dates'
 
 it.each([
   ['Europe/Kiev', 'Europe/Kyiv'],

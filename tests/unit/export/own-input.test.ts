@@ -5,7 +5,7 @@ import { eventFields } from '#domains/events/schema'
 import { recordSchemas } from '#domains/export/community/schema'
 import { entryBody } from '#domains/resources/library/schema'
 import { renderArticle } from '#lib/markdown/article'
-import { tagLimits, tagList, webAddress } from '#lib/text'
+import { tagLimits, tagList, webAddress } from '#lib/text/schemas'
 
 // Whatever a form takes, an import of the export takes again.
 

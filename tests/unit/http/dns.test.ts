@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises'
 import { expect, it } from 'vitest'
-import { resolveHost } from '#lib/http/dns'
+import { resolveHost } from '#lib/http/outgoing/dns'
 import { aNameServer, type NameAnswer } from '#tests/support/network/name-server'
 
 const loopback = [{ address: '127.0.0.1', family: 4 }]

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { resolveHost } from '#lib/http/dns'
-import { fetchExternalPage } from '#lib/http/fetch-external-page'
+import { resolveHost } from '#lib/http/outgoing/dns'
+import { fetchExternalPage } from '#lib/http/outgoing/fetch-external-page'
 import { aNameServer } from '#tests/support/network/name-server'
 import { aWebServer, onlyLoopback } from '#tests/support/network/web-pages'
 

@@ -1,6 +1,6 @@
 import type { LookupAddress } from 'node:dns'
 import { expect, it } from 'vitest'
-import { addressCheckingLookup, isPrivateHost, isPublicAddress } from '#lib/http/public-ip-check'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress } from '#lib/http/outgoing/public-ip-check'
 
 it.each([
   ...['0.0.0.0', '10.1.2.3', '100.64.0.1', '127.0.0.1', '127.8.8.8', '169.254.169.254', '172.16.0.1', '172.31.255.255'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { leadingSentences } from '#lib/leading-sentences'
+import { leadingSentences } from '#lib/text/leading-sentences'
 import { readFiles } from '#tests/support/text/imports'
 
 const [a, b] = ['https://example.org/a', 'https://example.org/b']

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { isolateBidi, type MailBlock, mailSafeUrl, renderMail } from '#domains/mail/render-html-and-text'
 import { messageIdOf } from '#domains/mail/transport'
-import { escapeHtml } from '#lib/html'
+import { escapeHtml } from '#lib/text/html'
 import { useEnv } from '#tests/support/runner/env'
 
 beforeEach(() => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { toMailFailure } from '#domains/mail/rules-delivery-failures'
 import { translateMailError } from '#domains/mail/stored-errors'
 import { testLanguage } from '#lib/language'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
 import { inLanguage } from '#lib/translation/catalogs'
 
 const errors = [

@@ -5,7 +5,7 @@ import { returnPath, signInCodeBody } from '#domains/people/person/schema'
 import { reportAnswer } from '#domains/people/schema-conduct-reports'
 import { siteSettings } from '#domains/site/schema'
 import { parse } from '#lib/http/handler/parse-with-schema'
-import { emailAddress, label, optional, prose, revisionNumber, webAddress } from '#lib/text'
+import { emailAddress, label, optional, prose, revisionNumber, webAddress } from '#lib/text/schemas'
 
 const name = label(() => 'Your name', 60)
 const text = prose(() => 'The text', 20_000)

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { tRich } from '#components/ui/t-rich.ts'
 import { siteLanguage, testLanguage } from '#lib/language'
-import { emailAddress } from '#lib/text'
+import { emailAddress } from '#lib/text/schemas'
 import { compileCatalog, inLanguage, loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
 

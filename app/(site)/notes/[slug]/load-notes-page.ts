@@ -10,8 +10,8 @@ import type { NotesView } from '#domains/notes/view'
 import { resolveLinks } from '#domains/resources/mentions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import type { Actor } from '#lib/auth/actor'
-import { localDateOf } from '#lib/dates'
 import { inParallel } from '#lib/in-parallel'
+import { localDateOf } from '#lib/time/dates'
 
 export type NotesPageData = Awaited<ReturnType<typeof loadNotesPage>>
 

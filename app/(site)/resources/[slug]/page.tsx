@@ -24,7 +24,7 @@ import { currentSite } from '#domains/site/cached-settings'
 import { env } from '#lib/env'
 import { currentActor } from '#lib/http/current-request'
 import { decodePathParam, paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/resources/[slug]'>

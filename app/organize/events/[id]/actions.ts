@@ -8,7 +8,7 @@ import { choiceFields } from '#domains/events/changes/schema'
 import { deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#domains/events/edit/commands'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 const eventIdForm = z.object({ id })
 

@@ -26,7 +26,7 @@ import {
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 async function runOfferCommand<Input extends { id: string }>(
   form: FormData,

@@ -25,7 +25,7 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
-import { id, revisionNumber } from '#lib/text'
+import { id, revisionNumber } from '#lib/text/schemas'
 
 const seriesIdForm = z.object({ id })
 const seriesRevisionForm = seriesIdForm.extend({ revision: revisionNumber })

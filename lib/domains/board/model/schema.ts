@@ -3,7 +3,7 @@ import { boardDurationSchema, boardRuleChanges } from '#domains/site/schema-boar
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { paths } from '#lib/paths'
-import { hasVisibleText, id, label, prose } from '#lib/text'
+import { hasVisibleText, id, label, prose } from '#lib/text/schemas'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { MAX_TABLES } from './state.ts'
 import { TEXT_LIMITS } from './text-limits.ts'

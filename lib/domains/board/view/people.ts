@@ -2,7 +2,7 @@ import { type Board, type Id, isRemovedByModerator, type Participant } from '#do
 import { tableNumberOf } from '#domains/board/model/tables'
 import type { ViewKind } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
-import { byName } from '#lib/unicode'
+import { byName } from '#lib/text/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { PersonView } from './schemas.ts'
 

@@ -2,7 +2,7 @@ import type { SeatMode } from '#domains/events/schema'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
-import { byName } from '#lib/unicode'
+import { byName } from '#lib/text/unicode'
 
 /** In SQL: how many people came to the event `e` without an RSVP or email address. Each takes a seat in person. */
 export const walkIns: Prisma.Sql = Prisma.sql`(SELECT count(*)::int FROM "WalkIn" w WHERE w."eventId" = e."id")`

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 
 export const stillMeetingAnswer = z.enum(['carry-on', 'take-break'], {

@@ -9,13 +9,13 @@ import { findCalendarOwner } from '#domains/people/account/personal-calendar-url
 import { getSite, siteNameWithSampleSuffix } from '#domains/site/queries'
 import type { Actor } from '#lib/auth/actor'
 import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
-import { formatDate, formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
+import { withLabel } from '#lib/text/wording'
+import { formatDate, formatEventTime, type HourCycle } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries.ts'
 
 /** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */

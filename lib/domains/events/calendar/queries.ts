@@ -8,12 +8,12 @@ import { makeToken } from '#lib/auth/token'
 import { googleCalendarUrl } from '#lib/calendar/google'
 import { type CalendarEvent, type CalendarMessage, type CalendarPerson, toICalendar } from '#lib/calendar/ics'
 import { type OutlookLinks, outlookEventLinks } from '#lib/calendar/outlook'
-import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
+import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 
 type CalendarFields = Pick<

@@ -1,9 +1,9 @@
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#domains/events/rules'
 import type { EventBefore } from '#domains/mail/payload-and-template-types'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
-import { formatEventTime, type HourCycle } from '#lib/date-format'
+import { joinWithAnd } from '#lib/text/wording'
+import { formatEventTime, type HourCycle } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
 export type NotifiedFields = {

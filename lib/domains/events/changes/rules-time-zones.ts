@@ -1,5 +1,5 @@
-import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
-import { localDateOf } from '#lib/dates'
+import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 
 export type ZoneCount = { timeZone: string; guests: number }

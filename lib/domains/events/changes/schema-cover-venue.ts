@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { altText } from '#domains/events/pictures/schema'
 import { largestSeed } from '#domains/events/pictures/view'
 import { venueBody } from '#domains/events/venue/api'
-import { id, optional, optionalBoolean, revisionNumber } from '#lib/text'
+import { id, optional, optionalBoolean, revisionNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const badSeed = () => t('Shuffle the cover again.')

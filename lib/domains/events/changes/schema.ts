@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { optional, optionalBoolean, prose } from '#lib/text'
+import { optional, optionalBoolean, prose } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
 export const emailChoices = {

@@ -1,7 +1,7 @@
 import { isolateBidi } from '#domains/mail/render-html-and-text'
-import type { HourCycle } from '#lib/date-format'
+import { joinWithAnd } from '#lib/text/wording'
+import type { HourCycle } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'
 

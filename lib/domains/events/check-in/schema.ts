@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, label, optional } from '#lib/text'
+import { emailAddress, id, label, optional } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 import { maxWalkInNameLength } from './view.ts'
 

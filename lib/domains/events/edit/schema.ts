@@ -10,7 +10,7 @@ import {
   timeMissing,
   withoutUnusedFields,
 } from '#domains/events/schema'
-import { emailAddress, id, label, revisionNumber } from '#lib/text'
+import { emailAddress, id, label, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
 /** The API's body to create an event. It gets the cover picture and privacy of the event `copyOf`. */

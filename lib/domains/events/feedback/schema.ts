@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
-import { prose } from '#lib/text'
+import { prose } from '#lib/text/schemas'
 import { t, tField } from '#lib/translation/t'
 
 const ratingError = () => t('Choose a number from 1 to 5.')

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { seatChoiceFields } from '#domains/events/schema'
-import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
+import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 import { guestListFilters, guestSorts, maxToApprove } from './view.ts'
 

@@ -2,8 +2,8 @@ import { z } from 'zod'
 import { eventParams } from '#domains/events/schema'
 import { mailPreview } from '#domains/mail/schema'
 import { operation } from '#lib/http/handler/api-operation'
-import { slugParams } from '#lib/slugs'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
+import { slugParams } from '#lib/text/slugs'
 import { announcementBody, declineBody, invitationBody } from './schema.ts'
 
 const count = z.int().min(0)

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { answers, nameChoiceFields, seatChoiceFields } from '#domains/events/schema'
-import { timeZone } from '#lib/dates'
-import { clearable, id, label, optional, prose } from '#lib/text'
+import { clearable, id, label, optional, prose } from '#lib/text/schemas'
+import { timeZone } from '#lib/time/dates'
 import { t, tField, tLater } from '#lib/translation/t'
 
 const daysError = () => t('Enter a number of days from 1 to 90.')

@@ -28,7 +28,7 @@ import {
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
-import { byName } from '#lib/unicode'
+import { byName } from '#lib/text/unicode'
 
 type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'overAt' | 'hasTime' | 'rsvpsUntil'> & {
   startsAt: Date

@@ -2,11 +2,11 @@ import { coverSpecOf, generatedCoverUrl } from '#domains/events/pictures/view'
 import { type EventView, formatShortPlace } from '#domains/events/view'
 import { accentShades } from '#domains/site/rules-accent-color'
 import type { SiteView } from '#domains/site/view'
-import { formatDayWithYearIfFar, formatTime, withZoneName } from '#lib/date-format'
-import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { escapeHtml } from '#lib/text/html'
 import { themeColorsCss } from '#lib/theme-css'
+import { formatDayWithYearIfFar, formatTime, withZoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 export const embeddedEventCount = 3

@@ -25,13 +25,13 @@ import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findImportSource } from '#domains/people/subscriptions/store'
 import { getSite, type SiteView } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
-import { dateTileOf, formatEventTime, formatViewerTime } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
+import { dateTileOf, formatEventTime, formatViewerTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 

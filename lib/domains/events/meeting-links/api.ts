@@ -6,7 +6,7 @@ import type { EventStatus } from '#domains/events/rules-status'
 import type { TokenScope } from '#lib/auth/token'
 import { operation } from '#lib/http/handler/api-operation'
 import { perLanguage } from '#lib/language'
-import { linkToken, optionalBoolean } from '#lib/text'
+import { linkToken, optionalBoolean } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** Who joins by pressing Join. */

@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { seatChoiceFields, timeOfDay } from '#domains/events/schema'
-import { isValidDateString } from '#lib/dates'
 import {
   checkbox,
   hasVisibleText,
@@ -11,7 +10,8 @@ import {
   pageNumber,
   prose,
   revisionNumber,
-} from '#lib/text'
+} from '#lib/text/schemas'
+import { isValidDateString } from '#lib/time/dates'
 import { tField, tLater } from '#lib/translation/t'
 
 const messageFields = {

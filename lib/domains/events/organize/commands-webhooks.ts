@@ -9,14 +9,14 @@ import { getSite } from '#domains/site/queries'
 import { webhookBody } from '#domains/site/webhooks/rules'
 import { addDeliveries } from '#domains/site/webhooks/store'
 import { visitor } from '#lib/auth/actor'
-import { formatEventTime } from '#lib/date-format'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { Tasks } from '#lib/jobs/queue'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
+import { formatEventTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 
 type WebhookJob = Tasks['tell-webhooks']
 

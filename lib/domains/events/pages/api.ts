@@ -23,8 +23,8 @@ import {
 } from '#domains/events/series/schema'
 import { seriesActivities } from '#domains/events/series/view'
 import { operation } from '#lib/http/handler/api-operation'
-import { slugParams } from '#lib/slugs'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
+import { slugParams } from '#lib/text/slugs'
 
 const count = z.int().min(0)
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, label } from '#lib/text'
+import { id, label } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 
 /** The event or series that a cover picture belongs to. A series' events start with its cover. */

@@ -1,5 +1,5 @@
 import { startAndEndInstantsOf } from '#domains/events/rules-event-row'
-import { localDateOf } from '#lib/dates'
+import { localDateOf } from '#lib/time/dates'
 import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './rules.ts'
 
 // Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that

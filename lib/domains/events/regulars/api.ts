@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { returnPath } from '#domains/people/person/schema'
 import { operation } from '#lib/http/handler/api-operation'
-import { linkToken } from '#lib/text'
+import { linkToken } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 
 const choice = z.enum(['invitations', 'series'], { error: tLater('Choose invitations or a seat at every event.') })

@@ -23,7 +23,7 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
-import { dayAfter, localDateOf } from '#lib/dates'
+import { dayAfter, localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
 

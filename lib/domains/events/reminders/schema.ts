@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { optionalMails, siteReminderSettings } from '#domains/events/rules-reminders'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 
 export const reminderBody = z.object({

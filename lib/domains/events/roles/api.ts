@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { eventParams } from '#domains/events/schema'
 import { operation } from '#lib/http/handler/api-operation'
-import { slugParams } from '#lib/slugs'
+import { slugParams } from '#lib/text/slugs'
 import { eventRole, ownRoleBody, roleActionBody } from './schema.ts'
 
 const count = z.int().min(0)

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, optionalBoolean } from '#lib/text'
+import { emailAddress, id, optionalBoolean } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 import { eventRoles } from './rules.ts'
 

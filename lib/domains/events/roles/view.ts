@@ -1,6 +1,6 @@
 import { perLanguage } from '#lib/language'
+import { joinWithAnd } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
 export const roleNames = perLanguage(

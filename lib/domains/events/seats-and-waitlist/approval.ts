@@ -9,8 +9,8 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import { rsvpCountText } from './view.ts'
 
 /** RSVPs that arrive within this many ms are reported in one email. */

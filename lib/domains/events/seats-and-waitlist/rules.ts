@@ -1,7 +1,7 @@
 import { checkEventAcceptsRsvps } from '#domains/events/rules'
 import type { EventStatus } from '#domains/events/rules-status'
 import type { SeatMode } from '#domains/events/schema'
-import { formatTimeInput } from '#lib/date-format'
+import { formatTimeInput } from '#lib/time/date-format'
 
 export type SeatStatus = 'going' | 'waitlisted'
 

@@ -7,7 +7,7 @@ import {
   type HourCycle,
   shortZoneName,
   zonesShowSameTime,
-} from '#lib/date-format'
+} from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type Seats = {

@@ -5,8 +5,8 @@ import { maxEventsAhead, repeats, weekdays } from '#domains/events/recurrence/ru
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#domains/events/schema'
 import { yesOrNo } from '#domains/events/schema-settings'
 import { boardRules } from '#domains/site/schema-board-defaults'
-import { isValidDateString } from '#lib/dates'
-import { id, optional, revisionNumber } from '#lib/text'
+import { id, optional, revisionNumber } from '#lib/text/schemas'
+import { isValidDateString } from '#lib/time/dates'
 import { tLater } from '#lib/translation/t'
 
 const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })

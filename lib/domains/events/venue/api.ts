@@ -4,7 +4,7 @@ import { type GuestState, isActiveRsvp } from '#domains/events/rules-guest-state
 import { eventParams } from '#domains/events/schema'
 import { callLinkHint, type EventPageView } from '#domains/events/view'
 import { operation } from '#lib/http/handler/api-operation'
-import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
+import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 import { isPlaceUndecided } from './rules.ts'
 

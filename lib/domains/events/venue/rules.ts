@@ -1,4 +1,4 @@
-import { fold } from '#lib/unicode'
+import { fold } from '#lib/text/unicode'
 
 // Not translated in this file: what organizers type in the site's languages, in lower case and without accents.
 

@@ -13,11 +13,11 @@ import { type EntryKind, entryKinds } from '#domains/resources/library/view-libr
 import { stageOrder } from '#domains/resources/tags/view'
 import { type boardRules, mapBoardSettings } from '#domains/site/schema-board-defaults'
 import { type SiteAccess, siteAccesses, siteTextKeys } from '#domains/site/view'
-import { isTimeZone } from '#lib/dates'
 import { languageOf } from '#lib/language'
 import { storedPictureUrl } from '#lib/markdown/links'
-import { storedSlug } from '#lib/slugs'
-import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text'
+import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text/schemas'
+import { storedSlug } from '#lib/text/slugs'
+import { isTimeZone } from '#lib/time/dates'
 import { tLater } from '#lib/translation/t'
 
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and

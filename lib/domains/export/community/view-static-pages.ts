@@ -6,11 +6,11 @@ import { entryKinds } from '#domains/resources/library/view-library-page'
 import type { LinkSource, TopicWithItems } from '#domains/resources/mentions/view'
 import { curveStages } from '#domains/resources/tags/view'
 import type { SiteTextKey, SiteTexts, SiteView } from '#domains/site/view'
-import { formatDay, formatEventTime, formatMonth, type HourCycle, zoneName } from '#lib/date-format'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
+import { formatNumber } from '#lib/text/wording'
+import { formatDay, formatEventTime, formatMonth, type HourCycle, zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 import type { RecordOf } from './schema.ts'
 
 // The content of the static site's pages. Each page becomes an HTML file and a Markdown file.

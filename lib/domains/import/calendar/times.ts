@@ -1,7 +1,7 @@
 import ical from 'ical.js'
 import { Temporal } from 'temporal-polyfill'
 import type { ReaderContext } from '#domains/import/planned-item-types'
-import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
+import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type CalendarTime = { date: string; time: string | null; zone: string }

@@ -1,6 +1,6 @@
 import { findDay } from '#domains/import/find-dates-and-times'
-import { abbreviation } from '#lib/leading-sentences'
 import { findUrls } from '#lib/markdown/urls'
+import { abbreviation } from '#lib/text/leading-sentences'
 import { classifyUrl } from './classify-video-call-url.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */

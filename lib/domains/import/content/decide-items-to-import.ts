@@ -11,7 +11,7 @@ import type {
 import type { ImportOptions } from '#domains/import/schema'
 import { formatFileAndLine } from '#domains/import/view'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
-import { distinctTags, tagKey } from '#lib/tag-key'
+import { distinctTags, tagKey } from '#lib/text/tag-key'
 import { t } from '#lib/translation/t'
 import { fitToSiteLimits } from './fit-to-site-limits.ts'
 import { mergeDuplicateEvent, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'

@@ -1,11 +1,11 @@
 import { startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import type { EventDetails, Item, PlannedEvent, Problem, Verdict } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
-import { isValidDateString, localDateOf } from '#lib/dates'
-import { leadingSentences } from '#lib/leading-sentences'
 import { isTooSlowToParse } from '#lib/markdown/limits'
-import { distinctTags } from '#lib/tag-key'
-import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
+import { leadingSentences } from '#lib/text/leading-sentences'
+import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text/schemas'
+import { distinctTags } from '#lib/text/tag-key'
+import { isValidDateString, localDateOf } from '#lib/time/dates'
 import { t, tField } from '#lib/translation/t'
 
 /** Thrown for an item that can't be brought within the site's limits. */

@@ -7,8 +7,8 @@ import type {
   Problem,
   Remark,
 } from '#domains/import/planned-item-types'
-import { localDateOf } from '#lib/dates'
 import { paths } from '#lib/paths'
+import { localDateOf } from '#lib/time/dates'
 import { type LazyText, t, tLater } from '#lib/translation/t'
 import { isFormForInvitations } from './form-purpose.ts'
 import { markdownLink, withoutOwnOldPage } from './own-old-page.ts'

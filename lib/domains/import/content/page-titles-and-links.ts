@@ -2,7 +2,7 @@ import { wikiLink } from '#domains/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#domains/import/markdown/to-standard-markdown'
 import type { Item, PlannedEntry } from '#domains/import/planned-item-types'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
 import { tIn } from '#lib/translation/t'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */

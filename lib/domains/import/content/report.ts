@@ -9,9 +9,9 @@ import { itemKinds, maxListedRows, type Report, type ReportItem, type ReportText
 import { entryKinds } from '#domains/resources/library/view-library-page'
 import { markdownKindOfSiteText } from '#domains/site/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
+import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { withLabel } from '#lib/wording'
 import type { Plan } from './read-files-into-plan.ts'
 
 const maxProblems = 1000

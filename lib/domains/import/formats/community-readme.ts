@@ -24,7 +24,7 @@ import { linkedFileOf, toSiteMarkdown } from '#domains/import/markdown/to-site-m
 import type { Item, PlannedText } from '#domains/import/planned-item-types'
 import { type DateLine, dateAfterBoldLabelOf, dateInBulletOf, type Meetings } from '#domains/import/sets/meeting-dates'
 import { textLabels } from '#domains/import/view'
-import { distinctTags } from '#lib/tag-key'
+import { distinctTags } from '#lib/text/tag-key'
 import { t } from '#lib/translation/t'
 import { type DatedRow, isDated, rowsIn, withoutRows } from './dated-rows.ts'
 import { dropRowsOnOtherSubjects, findMeetingRows } from './meeting-rows.ts'

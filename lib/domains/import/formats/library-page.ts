@@ -5,8 +5,8 @@ import { hasLink, linesIn, resourceOfLine, trimSeparators } from '#domains/impor
 import { baseNameOf, type Document, textOf } from '#domains/import/markdown/parse-into-sections'
 import { coverOf, toSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
 import type { Item, PlannedEntry } from '#domains/import/planned-item-types'
-import { leadingSentences } from '#lib/leading-sentences'
-import { truncateText } from '#lib/text'
+import { leadingSentences } from '#lib/text/leading-sentences'
+import { truncateText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */

@@ -12,7 +12,7 @@ import { emptyPasscodeColumns, withTabbedPasscodesAsTable } from '#domains/impor
 import type { Item, ReaderContext, TextKind } from '#domains/import/planned-item-types'
 import { dateOfFile, findMeetings, type Meetings, meetingWords } from '#domains/import/sets/meeting-dates'
 import { formatMegabytes, limits, textKindLabels } from '#domains/import/view'
-import { localDateOf } from '#lib/dates'
+import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { dateInTextOf, readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { readPage } from './library-page.ts'

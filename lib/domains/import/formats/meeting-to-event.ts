@@ -25,8 +25,8 @@ import {
 import { limits } from '#domains/import/view'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 import { partKindOfLabel } from '#domains/notes/topics/view-group-blocks-by-label'
-import { formatMonth } from '#lib/date-format'
-import { localDateOf } from '#lib/dates'
+import { formatMonth } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
 import { t, tIn } from '#lib/translation/t'
 
 const genericTitle =

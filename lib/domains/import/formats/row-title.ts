@@ -4,7 +4,7 @@ import { isGenericLinkText } from '#domains/import/markdown/link-to-resource'
 import { passcodeLabel } from '#domains/import/markdown/passcode-columns'
 import { nodesIn, textOf } from '#domains/import/markdown/syntax-tree-helpers'
 import { factLabels, isOnlyDate } from '#domains/import/sets/meeting-dates'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
 import { callDetailsIn } from './call-details-in-cell.ts'
 import type { Cell, DatedRow } from './dated-rows.ts'
 

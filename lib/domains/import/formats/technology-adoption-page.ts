@@ -5,8 +5,8 @@ import { baseNameOf, type Document, textNode, textOf } from '#domains/import/mar
 import type { Item, PlannedResource } from '#domains/import/planned-item-types'
 import type { ResourceKind } from '#domains/resources/library/view'
 import { type CurveStage, stageOrder } from '#domains/resources/tags/view'
-import { leadingSentences } from '#lib/leading-sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
+import { leadingSentences } from '#lib/text/leading-sentences'
 import { t } from '#lib/translation/t'
 import { plannedPageOf, withoutLeadingDescription } from './library-page.ts'
 

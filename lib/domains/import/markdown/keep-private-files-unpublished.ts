@@ -1,6 +1,6 @@
 import { membersOnlyTag } from '#domains/export/community/view-members-only'
 import type { Item, PlannedEvent, Problem } from '#domains/import/planned-item-types'
-import { localDateOf } from '#lib/dates'
+import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import type { FrontMatter } from './front-matter.ts'
 

@@ -1,7 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { PlannedResource } from '#domains/import/planned-item-types'
 import type { ResourceKind } from '#domains/resources/library/view'
-import { leadingSentences } from '#lib/leading-sentences'
+import { leadingSentences } from '#lib/text/leading-sentences'
 import { t } from '#lib/translation/t'
 import { resourceOf } from './link-to-resource.ts'
 import { type Document, lineOf, textOf } from './parse-into-sections.ts'

@@ -3,8 +3,8 @@ import type { ImportOptions } from '#domains/import/schema'
 import type { ReportRow, StatusColumn } from '#domains/import/view'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
+import { joinWithAnd, withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd, withLabel } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */

@@ -5,7 +5,7 @@ import { topicRangesOf } from '#domains/notes/topics/rules'
 import { actionItemsIn } from '#domains/notes/topics/view-action-items'
 import { isElement } from '#domains/notes/topics/view-blocks'
 import { parseStoredMarkdown, renderWithPositions } from '#lib/markdown/render'
-import { checkbox, id } from '#lib/text'
+import { checkbox, id } from '#lib/text/schemas'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 

@@ -9,7 +9,7 @@ import {
   writtenHeadingsOf,
 } from '#domains/notes/text/rules-headings'
 import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
-import { id, optional, prose, revisionNumber } from '#lib/text'
+import { id, optional, prose, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
 /** Filters that remove withdrawn board text from older texts of the notes. Lines in the saved notes are kept. */

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { operation } from '#lib/http/handler/api-operation'
-import { slugParams } from '#lib/slugs'
-import { emailAddress, linkToken, optionalBoolean } from '#lib/text'
+import { emailAddress, linkToken, optionalBoolean } from '#lib/text/schemas'
+import { slugParams } from '#lib/text/slugs'
 
 export const askForNotes = operation({
   method: 'POST',

@@ -4,13 +4,13 @@ import { inviteGuest, readEventUrlForGuest } from '#domains/events/invitations/m
 import type { MailBlock, MailLink } from '#domains/mail/render-html-and-text'
 import { takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
 import { type NotesExtras, topicTitlesOf } from '#domains/notes/view'
-import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { cutAtWord } from '#lib/text/unicode'
+import { formatEventTime, type HourCycle } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { cutAtWord } from '#lib/unicode'
 
 // What the emails after an event share.
 

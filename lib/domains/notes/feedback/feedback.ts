@@ -19,10 +19,10 @@ import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
 import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import { ok, type Result } from '#lib/result'
+import { formatEventTime } from '#lib/time/date-format'
 
 export type FeedbackLink = {
   title: string

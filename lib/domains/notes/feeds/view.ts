@@ -1,5 +1,5 @@
-import { escapeHtml } from '#lib/html'
 import { siteLanguage } from '#lib/language'
+import { escapeHtml } from '#lib/text/html'
 
 export type FeedItem = {
   /** The feed entry's permanent id (an IRI), which stays the same even if the page's URL changes. */

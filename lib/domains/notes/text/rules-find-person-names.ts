@@ -1,7 +1,7 @@
 // Not translated in this file: word lists for finding names.
 
 import { isCommonWord } from '#domains/search/rules-title-similarity'
-import { charactersOf, fold, splitWords, unspacedScripts, withoutJoinedPrefixes } from '#lib/unicode'
+import { charactersOf, fold, splitWords, unspacedScripts, withoutJoinedPrefixes } from '#lib/text/unicode'
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
 

@@ -3,7 +3,7 @@
 // language, such as "Résumé". They become parts of regular expressions unescaped.
 
 import { type Language, perLanguage, siteLanguage, testLanguage } from '#lib/language'
-import { formatNumber } from '#lib/wording'
+import { formatNumber } from '#lib/text/wording'
 
 /** The kinds of board items that get their own subheading below a topic in the draft notes. */
 export const groupedLineKinds = ['takeaway', 'decision', 'action', 'link'] as const

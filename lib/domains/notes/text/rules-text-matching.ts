@@ -1,4 +1,4 @@
-import { spacedWord } from '#lib/unicode'
+import { spacedWord } from '#lib/text/unicode'
 
 /** Matches a word or one punctuation character. In writing systems without spaces, each character is a token. */
 const token = new RegExp(`${spacedWord}|\\S`, 'gu')

@@ -1,11 +1,11 @@
 import type { EventStatus } from '#domains/events/rules-status'
-import { formatMonthAndDay, wholeMinutesOf } from '#lib/date-format'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
+import { leadingUrlOf } from '#lib/text/unicode'
+import { formatMonthAndDay, wholeMinutesOf } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { leadingUrlOf } from '#lib/unicode'
 import { draftCountOf, draftHeadingOf, draftWords, groupedLineKinds } from './rules-headings.ts'
 
 /** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
-import { storedSlug } from '#lib/slugs'
-import { id, pageNumber } from '#lib/text'
+import { id, pageNumber } from '#lib/text/schemas'
+import { storedSlug } from '#lib/text/slugs'
 
 const pageQuery = z.object({ page: pageNumber.default(1) })
 const next = z.int().min(2).optional().describe('The number of the next page. Missing on the last page.')

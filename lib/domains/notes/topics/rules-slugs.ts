@@ -1,4 +1,4 @@
-import { topicSlugOf, uniqueSlugMaker } from '#lib/slugs'
+import { topicSlugOf, uniqueSlugMaker } from '#lib/text/slugs'
 import type { Section } from './rules.ts'
 
 /** A topic as it was saved. Its `formerSlugs` redirect to `slug`. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { maxSimilarityInputLength } from '#domains/search/rules-title-similarity'
-import { prose } from '#lib/text'
+import { prose } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
 export const similarQuery = z.object({ q: prose(tField('Your search'), maxSimilarityInputLength, 'one').default('') })

@@ -6,7 +6,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { truncateText } from '#lib/text'
+import { truncateText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { groupBlocksByLabel, takeawaysIn } from './view-group-blocks-by-label.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, label } from '#lib/text'
+import { id, label } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
 export const tokenBody = z.object({ name: label(tField('The name'), 60) })

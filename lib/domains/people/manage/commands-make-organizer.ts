@@ -8,7 +8,7 @@ import { parse } from '#lib/http/handler/parse-with-schema'
 import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result } from '#lib/result'
-import { emailAddress } from '#lib/text'
+import { emailAddress } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** Stands in for the browser hash in command-line sign-ins. No browser has it, so only the link works, not the code. */

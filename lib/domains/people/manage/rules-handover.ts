@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/text/wording'
 
 export type HostAndContact = { hosts: string; contactEmail: string | null }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { hostsText } from '#domains/site/schema'
-import { emailAddress, id, label, optional, pageNumber, personTagList, searchText } from '#lib/text'
+import { emailAddress, id, label, optional, pageNumber, personTagList, searchText } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 import { peopleFilters, peopleSorts } from './view.ts'
 

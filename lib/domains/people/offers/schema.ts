@@ -1,7 +1,17 @@
 import { z } from 'zod'
 import { personName } from '#domains/people/person/schema'
-import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
-import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text-length'
+import {
+  checkbox,
+  emailAddress,
+  id,
+  label,
+  linkToken,
+  optional,
+  optionalBoolean,
+  pageNumber,
+  prose,
+} from '#lib/text/schemas'
+import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text/text-length'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'

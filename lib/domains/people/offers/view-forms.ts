@@ -1,5 +1,5 @@
-import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
+import { formatDay, formatMonthAndDay } from '#lib/time/date-format'
 import { t, tIn } from '#lib/translation/t'
 
 export const offerKinds = ['volunteer', 'speaker', 'host'] as const

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { timeZone } from '#lib/dates'
-import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text'
+import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text/schemas'
+import { withAsciiSigns } from '#lib/text/unicode'
+import { timeZone } from '#lib/time/dates'
 import { tField, tLater } from '#lib/translation/t'
-import { withAsciiSigns } from '#lib/unicode'
 
 export const personName = label(tField('Your name'), 60).describe('The name that other people see.')
 

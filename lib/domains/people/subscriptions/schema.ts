@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text'
+import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 import { formSources, subscriberFilters } from './view.ts'
 

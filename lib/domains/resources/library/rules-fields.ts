@@ -1,5 +1,5 @@
-import { tagKey } from '#lib/tag-key'
-import { tagLimits } from '#lib/text'
+import { tagLimits } from '#lib/text/schemas'
+import { tagKey } from '#lib/text/tag-key'
 import type { ResourceKind } from './view.ts'
 
 // The one list of a resource's fields, each named like its column. docs/recipes.md says how to add one.

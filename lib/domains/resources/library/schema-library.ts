@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { checkbox, optional, pageNumber, searchText } from '#lib/text'
+import { checkbox, optional, pageNumber, searchText } from '#lib/text/schemas'
 import { type LibraryFilters, type LibraryKind, type LibrarySort, libraryKindOrder } from './view-library.ts'
 
 export const librarySort = z.enum(['recent', 'mentions', 'title', 'added'] satisfies LibrarySort[])

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
-import { hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
+import { hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text/schemas'
 import { tField, tLater } from '#lib/translation/t'
 import { maxOtherNames, type ResourceFieldName } from './rules-fields.ts'
 import { type ResourceKind, resourceKindOrder } from './view.ts'

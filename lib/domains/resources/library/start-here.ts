@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
+import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
 import { lockLibrary } from './store.ts'
 import { listLibraryItems } from './store-library.ts'
 import type { LibraryItem } from './view-library.ts'

@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
-import { numberedSlug } from '#lib/slugs'
+import { numberedSlug } from '#lib/text/slugs'
 import { lockLibrary } from './store.ts'
 import {
   countWords,

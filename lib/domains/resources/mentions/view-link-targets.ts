@@ -2,7 +2,7 @@ import { slug } from 'github-slugger'
 import type { Element, ElementContent, Root } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { replaceLinks, wikiNameOf } from '#lib/markdown/wiki'
-import { topicSlugOf } from '#lib/slugs'
+import { topicSlugOf } from '#lib/text/slugs'
 import { t } from '#lib/translation/t'
 import { type LinkTarget, linkTargetPathOf } from './view.ts'
 

@@ -1,7 +1,7 @@
 import type { SavedResource } from '#domains/resources/library/rules-fields'
 import type { LibraryItem } from '#domains/resources/library/view-library'
 import { paths } from '#lib/paths'
-import { cutAtWord } from '#lib/unicode'
+import { cutAtWord } from '#lib/text/unicode'
 
 /** The target of a link within the site. For a topic, `slug` is the event's slug and `topic` is the topic's slug. */
 export type LinkTarget = {

@@ -1,6 +1,6 @@
 import type { LinkNotInLibrary } from '#domains/resources/mentions/view'
 import { findUrls } from '#lib/markdown/urls'
-import { hasVisibleText } from '#lib/text'
+import { hasVisibleText } from '#lib/text/schemas'
 import { cleanAndTruncateForField } from './rules.ts'
 import { textsAround, withoutSeparators } from './rules-pasted-link.ts'
 

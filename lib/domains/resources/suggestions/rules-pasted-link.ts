@@ -1,6 +1,6 @@
 import { asWebUrl, type FoundUrl, findUrls } from '#lib/markdown/urls'
-import { truncateText } from '#lib/text'
-import { withAsciiSigns } from '#lib/unicode'
+import { truncateText } from '#lib/text/schemas'
+import { withAsciiSigns } from '#lib/text/unicode'
 
 /** `title` has the words that came with the link, and is empty if there are none. */
 export type PastedLink = { url: string; title: string }

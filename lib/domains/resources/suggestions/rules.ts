@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import type { SavedResource } from '#domains/resources/library/rules-fields'
 import type { ResourceKind } from '#domains/resources/library/view'
-import { label, prose } from '#lib/text'
+import { label, prose } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */

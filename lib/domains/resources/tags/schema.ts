@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { label, optional, prose, revisionNumber, tagLimits, webAddress } from '#lib/text'
+import { label, optional, prose, revisionNumber, tagLimits, webAddress } from '#lib/text/schemas'
+import { comma } from '#lib/text/unicode'
 import { tField, tLater } from '#lib/translation/t'
-import { comma } from '#lib/unicode'
 import { type CurveStage, stageOrder } from './view.ts'
 
 export const longestDefinition = 4000

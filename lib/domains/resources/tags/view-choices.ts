@@ -1,5 +1,5 @@
-import { tagKey } from '#lib/tag-key'
-import { comma, fold } from '#lib/unicode'
+import { tagKey } from '#lib/text/tag-key'
+import { comma, fold } from '#lib/text/unicode'
 
 const choicesShown = 8
 

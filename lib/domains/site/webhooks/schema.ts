@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id, webAddress } from '#lib/text'
+import { id, webAddress } from '#lib/text/schemas'
 import { tLater } from '#lib/translation/t'
 import { type WebhookFormat, type WebhookKind, webhookFormats, webhookKinds } from './view.ts'
 

@@ -1,7 +1,7 @@
 import { getEventIcsFile } from '#domains/events/pages/queries'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { outageResponse, plainTextResponse } from '#lib/http/feed-response'
-import { slugParams } from '#lib/slugs'
+import { slugParams } from '#lib/text/slugs'
 import { t } from '#lib/translation/t'
 
 type Context = { params: Promise<{ slug: string }> }

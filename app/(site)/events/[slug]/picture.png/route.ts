@@ -6,7 +6,7 @@ import { getSite } from '#domains/site/queries'
 import { visitor } from '#lib/auth/actor'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { pictureNotFound } from '#lib/images/link-preview'
-import { slugParams } from '#lib/slugs'
+import { slugParams } from '#lib/text/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 

@@ -20,7 +20,7 @@ import { getNextEventAcceptingTopics } from '#domains/resources/mentions/queries
 import { currentSite } from '#domains/site/cached-settings'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/notes/[slug]/[topic]'>

@@ -18,9 +18,9 @@ import { resourceKinds } from '#domains/resources/library/view'
 import { getNextEventAcceptingTopics, getResourcePage } from '#domains/resources/mentions/queries'
 import { currentActor } from '#lib/http/current-request'
 import { decodePathParam, paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
+import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
-import { directionOf } from '#lib/unicode'
 
 type Props = PageProps<'/resources/item/[slug]'>
 

@@ -8,7 +8,7 @@ import { announceEvent } from '#domains/events/invitations/commands'
 import { announcementBody, shownTopicsBody } from '#domains/events/invitations/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 const announcementForm = z.preprocess(
   (values: FormValues) => ({ ...values, action: values.intent ?? 'send' }),

@@ -8,7 +8,7 @@ import { choiceFields } from '#domains/events/changes/schema'
 import { cancelEvent } from '#domains/events/edit/commands'
 import { cancelBody } from '#domains/events/schema'
 import { paths } from '#lib/paths'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 const cancelForm = z.object({ id }).extend(cancelBody.shape).extend(choiceFields)
 

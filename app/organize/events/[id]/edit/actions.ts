@@ -16,7 +16,7 @@ import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
-import { id, revisionNumber } from '#lib/text'
+import { id, revisionNumber } from '#lib/text/schemas'
 
 const eventRevisionForm = z.object({ id, revision: revisionNumber })
 

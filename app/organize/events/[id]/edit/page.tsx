@@ -7,8 +7,8 @@ import { OrganizeEventLayout } from '#components/events/overview/organize-event-
 import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { getEventWithGuestCounts, type ManagedEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
-import { zoneOptions } from '#lib/dates'
 import { paths } from '#lib/paths'
+import { zoneOptions } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { saveEvent } from './actions.ts'
 

@@ -13,7 +13,7 @@ import { getInviteeCounts, getInvitees } from '#domains/events/invitations/queri
 import { maySeeEmailAddresses } from '#domains/events/policy'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { typedSearchText } from '#lib/text'
+import { typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 /** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */

@@ -9,7 +9,7 @@ import { roleAssignment, roleRemoval } from '#domains/events/roles/schema'
 import { moderatorBody } from '#domains/events/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 
 const eventIdForm = z.object({ id })
 const assignmentForm = eventIdForm.extend(roleAssignment.shape)

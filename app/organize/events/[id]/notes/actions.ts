@@ -27,7 +27,7 @@ import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
-import { id } from '#lib/text'
+import { id } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })

@@ -19,7 +19,7 @@ import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
-import { revisionNumber } from '#lib/text'
+import { revisionNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdraw: 'entry-withdrawn' }

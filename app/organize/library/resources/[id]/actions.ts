@@ -12,7 +12,7 @@ import { getResourceByUrl } from '#domains/resources/queries-library'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
-import { revisionNumber } from '#lib/text'
+import { revisionNumber } from '#lib/text/schemas'
 
 const resourceIdForm = z.object({ id: z.string().default('') })
 

@@ -19,7 +19,7 @@ import { lookUpUrlForSuggestionForm } from '#domains/resources/suggestions/sugge
 import { getTagNames } from '#domains/resources/tags/tags'
 import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
-import { searchText, typedSearchText } from '#lib/text'
+import { searchText, typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 

@@ -10,7 +10,7 @@ import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
-import { pageNumber } from '#lib/text'
+import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: message to guests'), robots: { index: false } })

@@ -1,6 +1,6 @@
 import { t } from '#lib/translation/t'
 
-// Limits and messages that browsers need too. They are apart from text.ts, which would load Zod.
+// Limits and messages that browsers need too. They are apart from schemas.ts, which would load Zod.
 
 /** The longest search, in characters. */
 export const maxQueryLength = 300

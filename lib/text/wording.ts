@@ -1,5 +1,5 @@
+import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { perLanguage } from './language.ts'
 
 // This file formats numbers, lists and labels.
 

@@ -1,12 +1,11 @@
 import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
-import { languages } from '#lib/language'
+import { languages, siteLanguage } from '#lib/language'
+import { fold } from '#lib/text/unicode'
+import { joinWithOr } from '#lib/text/wording'
 import { t, tLater } from '#lib/translation/t'
 import { currentZoneName, formatDay, formatTime, zoneAbbreviationAt } from './date-format.ts'
-import { siteLanguage } from './language.ts'
-import { fold } from './unicode.ts'
-import { joinWithOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
 
 /** A local date and time in a zone. `time` is null if only the date was recorded. */

@@ -1,4 +1,4 @@
-import { perLanguage } from './language.ts'
+import { perLanguage } from '#lib/language'
 
 // Letters, words, folding, sorting, cutting and direction, for text in any script.
 

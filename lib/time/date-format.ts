@@ -1,5 +1,5 @@
+import { languages, siteLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { languages, siteLanguage } from './language.ts'
 
 // The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
