@@ -1,5 +1,5 @@
-import { getFeed } from '#domains/notes/feeds/queries'
-import { toJsonFeed } from '#domains/notes/feeds/view'
+import { getFeed } from '#domains/feeds/queries'
+import { toJsonFeed } from '#domains/feeds/view'
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'

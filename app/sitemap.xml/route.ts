@@ -1,5 +1,5 @@
-import { getSitemap } from '#domains/notes/feeds/queries'
-import { toSitemap } from '#domains/notes/feeds/view'
+import { getSitemap } from '#domains/feeds/queries'
+import { toSitemap } from '#domains/feeds/view'
 import { visitor } from '#lib/auth/actor'
 import { feedResponse } from '#lib/http/feed-response'
 

@@ -19,6 +19,7 @@ export const domains = [
   'resources',
   'board',
   'notes',
+  'feeds',
   'export',
   'import',
   'privacy',
@@ -94,7 +95,7 @@ export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> 
   ),
   resources: inOrder('library mentions tags . link-check suggestions'),
   board: [...Object.keys(layerFolders.board ?? {}), '.'],
-  notes: inOrder('text topics . emails editing action-items highlights feeds feedback'),
+  notes: inOrder('text topics . emails editing action-items highlights feedback'),
   import: inOrder('. files calls markdown calendar sets formats people community content run'),
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { getFeed, getSitemap } from '#domains/notes/feeds/queries'
-import { toAtom, toJsonFeed } from '#domains/notes/feeds/view'
+import { getFeed, getSitemap } from '#domains/feeds/queries'
+import { toAtom, toJsonFeed } from '#domains/feeds/view'
 import { markNotesUnpublished } from '#domains/notes/store'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type FeedView, toAtom, toJsonFeed, toSitemap } from '#domains/notes/feeds/view'
+import { type FeedView, toAtom, toJsonFeed, toSitemap } from '#domains/feeds/view'
 
 const feed: FeedView = {
   name: 'Tea & Cake',
