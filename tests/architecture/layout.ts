@@ -19,6 +19,7 @@ export const domains = [
   'resources',
   'board',
   'notes',
+  'organize',
   'feeds',
   'export',
   'import',
@@ -27,8 +28,11 @@ export const domains = [
 ] as const
 export type Domain = (typeof domains)[number]
 
-/** The folders under components/ in order: each may use those before it. `organize` has what several organizer pages share. */
-export const componentFolders: readonly string[] = ['ui', 'layout', 'organize', 'editor', ...domains]
+/**
+ * The folders under components/ in order: each may use those before it. `organize` comes earlier than its domain, because it
+ * has what the organizer pages of all domains share.
+ */
+export const componentFolders: readonly string[] = [...new Set(['ui', 'layout', 'organize', 'editor', ...domains])]
 
 /**
  * The kinds of files in a domain: pure (browser-safe), store, queries and commands (for app/), mail templates, and inner
@@ -91,7 +95,7 @@ export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> 
   people: inOrder('person subscriptions manage offers account .'),
   events: inOrder(
     `. recurrence pictures attendance meeting-links calendar venue mail-parts seats-and-waitlist lists roles feedback
-     invitations messages reminders regulars changes series breaks rsvp guests check-in edit pages organize`,
+     invitations messages reminders regulars changes series breaks rsvp guests check-in edit pages`,
   ),
   resources: inOrder('library mentions tags . link-check suggestions'),
   board: [...Object.keys(layerFolders.board ?? {}), '.'],

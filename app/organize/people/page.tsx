@@ -12,7 +12,7 @@ import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfi
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getPeople } from '#domains/events/organize/queries-people'
+import { getPeople } from '#domains/organize/queries-people'
 import { peopleQuery } from '#domains/people/manage/schema'
 import {
   type PeoplePage as Found,

@@ -28,3 +28,6 @@ export function onWaitlistSql(alias: Alias): Prisma.Sql {
 export function awaitsApprovalSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND ${alias}."awaitsApproval")`)
 }
+
+/** The same for the RSVP `r`, as a constant that other domains may use. */
+export const rsvpAwaitsApprovalSql: Prisma.Sql = awaitsApprovalSql('r')

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
-import type { Event, Person, Rsvp } from '#lib/db/generated/client'
+import type { Event, Rsvp } from '#lib/db/generated/client'
 import { Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { withOnlyPlaceOrMeetingLink } from './rules.ts'
@@ -23,11 +23,6 @@ export async function findRsvp(tx: Tx, eventId: string, personId: string): Promi
 
 export async function findRsvps(tx: Tx, eventId: string, personIds: string[]): Promise<Rsvp[]> {
   return tx.rsvp.findMany({ where: { eventId, personId: { in: personIds } } })
-}
-
-/** An RSVP for a webhook, without name or email address; null if it was deleted. */
-export async function findRsvpForWebhook(id: string): Promise<(Rsvp & { person: Pick<Person, 'removedAt'> }) | null> {
-  return db().rsvp.findUnique({ where: { id }, include: { person: { select: { removedAt: true } } } })
 }
 
 /** An event’s columns that organizers edit. */

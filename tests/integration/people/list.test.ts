@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getPeople } from '#domains/events/organize/queries-people'
+import { getPeople } from '#domains/organize/queries-people'
 import { addOrganizer } from '#domains/people/commands'
 import { peopleQuery } from '#domains/people/manage/schema'
 import { getAccountAndSubscription } from '#domains/people/queries'

@@ -2,7 +2,6 @@ import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { addWalkIn } from '#domains/events/check-in/commands'
 import { invitationTokenScopeOf } from '#domains/events/invitations/mail'
-import { blockAddress, blockPerson } from '#domains/events/organize/commands-block-person'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { assignModerator, withdrawModeratorInvitation } from '#domains/events/roles/moderators'
 import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
@@ -12,6 +11,7 @@ import { writePeopleBatch } from '#domains/import/people/commands'
 import { addPerson } from '#domains/import/people/commands-add-person'
 import { enqueueMail } from '#domains/mail/outbox'
 import { confirmNotesRequest, requestNotesByEmail } from '#domains/notes/emails/email-requests'
+import { blockAddress, blockPerson } from '#domains/organize/commands-block-person'
 import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#domains/people/commands'
 import { checkFormAddress, countMembers, mayJoin } from '#domains/people/person/membership'
 import { getPeoplePage, getSignInRequest } from '#domains/people/queries'
@@ -321,7 +321,7 @@ it('asks who may join in every file that adds an address, unless only organizers
       'lib/domains/people/subscriptions/store.ts',
       // Organizers, and the operator.
       'lib/domains/events/guests/commands.ts',
-      'lib/domains/events/organize/commands-block-person.ts',
+      'lib/domains/organize/commands-block-person.ts',
       'lib/domains/events/roles/commands-with.ts',
       'lib/domains/events/roles/volunteer-offers.ts',
       'lib/domains/import/people/store.ts',

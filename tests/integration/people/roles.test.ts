@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getPeople } from '#domains/events/organize/queries-people'
+import { getPeople } from '#domains/organize/queries-people'
 import { addOrganizer, setRole, signInByProvider } from '#domains/people/commands'
 import { makeOrganizer } from '#domains/people/manage/commands-make-organizer'
 import { type Member, visitor } from '#lib/auth/actor'

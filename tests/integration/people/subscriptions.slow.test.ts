@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { blockPerson } from '#domains/events/organize/commands-block-person'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { requestRsvp } from '#domains/events/rsvp/commands'
 import { rsvpBody } from '#domains/events/schema'
 import { getSubscribersCsv } from '#domains/export/queries'
+import { blockPerson } from '#domains/organize/commands-block-person'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#domains/people/account/email-change'
 import {
   applySubscriptionLinkAction,

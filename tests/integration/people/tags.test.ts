@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getPeople } from '#domains/events/organize/queries-people'
+import { getPeople } from '#domains/organize/queries-people'
 import { setPersonTags } from '#domains/people/manage/commands-person-tags'
 import { peopleQuery, tagsBody } from '#domains/people/manage/schema'
 import { getPersonDetails } from '#domains/people/queries'

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { countMessageRecipients } from '#domains/events/messages/store'
-import { blockPerson, unblockPerson } from '#domains/events/organize/commands-block-person'
 import { unblockEmailAddress } from '#domains/mail/commands'
+import { blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#domains/people/subscriptions/commands'
 import { getUnsubscribePageData, makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { deleteOwnAccount } from '#domains/privacy/commands'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { removeGuest } from '#domains/events/guests/commands'
-import { queueWebhookDeliveries } from '#domains/events/organize/commands-webhooks'
+import { queueWebhookDeliveries } from '#domains/organize/commands-webhooks'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import { getOwnData } from '#domains/privacy/queries'
 import { db } from '#lib/db/client'

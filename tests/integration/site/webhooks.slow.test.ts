@@ -3,10 +3,10 @@ import { createServer, type IncomingHttpHeaders, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { createEvent, publishEvent } from '#domains/events/edit/commands'
-import { queueWebhookDeliveries } from '#domains/events/organize/commands-webhooks'
 import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#domains/events/schema'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { queueWebhookDeliveries } from '#domains/organize/commands-webhooks'
 import {
   addWebhook,
   deliverWebhookMessage,

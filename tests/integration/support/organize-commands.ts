@@ -18,7 +18,6 @@ import {
   saveOrSendPreviewedMessage,
 } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
-import { blockAddress, blockPerson, unblockPerson } from '#domains/events/organize/commands-block-person'
 import { setReminderEnabled } from '#domains/events/reminders/commands'
 import { addWithRowOfTalk } from '#domains/events/roles/commands-with'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#domains/events/roles/moderators'
@@ -43,6 +42,7 @@ import {
 } from '#domains/mail/commands'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
+import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
 import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
 import { setPersonTags } from '#domains/people/manage/commands-person-tags'

@@ -1,9 +1,11 @@
 import { countAttendanceSoFar } from '#domains/events/attendance/store'
+import { listMyRsvps } from '#domains/events/lists/store'
 import { mayEditEvents } from '#domains/events/policy'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import { type Question, questionsOf } from '#domains/events/rules-rsvp-questions'
 import { listLatestGuestNames, listPublicGuestNames } from '#domains/events/store-guest-names'
+import type { UpcomingRsvp } from '#domains/events/view'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
@@ -49,6 +51,14 @@ export async function getRemovableGuest(
   if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
   const guest = await store.readGuest(eventId, personId, actor)
   return isActiveRsvp(guest?.state) ? guest : null
+}
+
+export type RsvpsOfPerson = { rsvps: UpcomingRsvp[]; past: store.PastSeat[] }
+
+/** A person's RSVPs to upcoming events, and their past seats. Empty for everyone but organizers. */
+export async function getRsvpsOfPerson(actor: Actor, personId: string): Promise<RsvpsOfPerson> {
+  if (!mayEditEvents(actor)) return { rsvps: [], past: [] }
+  return { rsvps: await listMyRsvps(personId), past: await store.listPastEventsOfGuest(personId) }
 }
 
 /** How many names a page lists at most. The other guests are only counted. */

@@ -1,5 +1,12 @@
+import { isPublicEvent } from '#domains/events/rules-status'
 import { splitTitleAtNumber, titleWithNextFreeNumber } from '#domains/events/rules-title-numbers'
-import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from '#domains/events/view'
+import {
+  type EventCursor,
+  type EventPageView,
+  type EventsPage,
+  type EventView,
+  eventsPerPage,
+} from '#domains/events/view'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import * as rows from './store.ts'
 
@@ -36,6 +43,12 @@ export async function getEventsPage(
 /** The events with these ids, latest first. Empty for everyone but organizers. */
 export async function getEventsById(actor: Actor, ids: readonly string[]): Promise<EventView[]> {
   return isOrganizer(actor) && ids.length > 0 ? rows.listEventsById(ids) : []
+}
+
+/** An event as visitors get it. Null for a draft. */
+export async function getPublicEventById(id: string): Promise<EventPageView | null> {
+  const event = await rows.readEventById(id)
+  return event && isPublicEvent(event) ? event : null
 }
 
 /** The next published events, soonest first, including any that is in progress. */

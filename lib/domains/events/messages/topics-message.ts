@@ -29,7 +29,7 @@ const audience = ['unanswered']
 type TopicsMessageOffer = { event: Event; recipients: number; topics: string }
 
 /** Refuses with the reason why the message isn't offered now. */
-export async function readTopicsMessageOffer(event: Event, teaser: TopicTeaser): Promise<Result<TopicsMessageOffer>> {
+async function readTopicsMessageOffer(event: Event, teaser: TopicTeaser): Promise<Result<TopicsMessageOffer>> {
   const notOffered = (reason: string) => fail('conflict', 'not-offered', reason)
 
   const earlier = await db().guestMessage.count({

@@ -4,7 +4,7 @@ import { deleteInvitationsOfAddress } from '#domains/events/roles/moderators'
 import { cancelLockedRsvp } from '#domains/events/rsvp/commands'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { listActiveRsvpEventIds } from '#domains/events/seats-and-waitlist/store-rsvps'
-import * as store from '#domains/events/store'
+import { findRsvp, removeModeratorEverywhere } from '#domains/events/store'
 import { checkRoleChange, noSuchPerson } from '#domains/people/person/rules'
 import {
   deleteSessions,
@@ -60,7 +60,7 @@ async function block(actor: Actor, lockAccount: (tx: Tx) => Promise<Person | nul
     await cancelUpcomingRsvpsOfPerson(tx, personId, person.email)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     await removeRegularFromAllSeries(tx, personId)
-    const moderated = await store.removeModeratorEverywhere(tx, personId)
+    const moderated = await removeModeratorEverywhere(tx, personId)
     for (const eventId of new Set([...moderated, ...(await deleteInvitationsOfAddress(tx, person.email))]))
       await recordAuditEntry(tx, actor, {
         act: 'moderator-released',
@@ -102,7 +102,7 @@ export async function unblockPerson(actor: Actor, personId: string): Promise<Res
 async function cancelUpcomingRsvpsOfPerson(tx: Tx, personId: string, to: string): Promise<void> {
   for (const eventId of await listActiveRsvpEventIds(tx, personId)) {
     const seats = await lockSeats(tx, eventId)
-    const rsvp = seats && (await store.findRsvp(tx, eventId, personId))
+    const rsvp = seats && (await findRsvp(tx, eventId, personId))
     if (rsvp) await cancelLockedRsvp(tx, seats, rsvp, to, { byDesk: true })
   }
 }

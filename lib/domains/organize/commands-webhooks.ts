@@ -1,15 +1,13 @@
 import { eventUrl } from '#domains/events/calendar/queries'
-import { readEvent } from '#domains/events/lists/store'
+import { getPublicEventById } from '#domains/events/lists/queries'
 import { guestState, type RsvpState } from '#domains/events/rules-guest-state'
-import { isPublicEvent } from '#domains/events/rules-status'
 import { seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
-import { findEvent, findRsvpForWebhook } from '#domains/events/store'
 import { toPublicEvent } from '#domains/events/view'
 import { getSite } from '#domains/site/queries'
 import { webhookBody } from '#domains/site/webhooks/rules'
 import { addDeliveries } from '#domains/site/webhooks/store'
 import { visitor } from '#lib/auth/actor'
-import { transaction } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { Tasks } from '#lib/jobs/queue'
 import { perLanguage } from '#lib/language'
@@ -48,8 +46,7 @@ export async function queueWebhookDeliveries({
 }: WebhookJob): Promise<void> {
   const stored = kind === 'rsvp.changed' ? await findRsvpForWebhook(subjectId) : null
   const rsvp = stored ?? deleted
-  const row = await findEvent(rsvp?.eventId ?? subjectId)
-  const page = row && isPublicEvent(row) ? await readEvent(row.slug, null) : null
+  const page = await getPublicEventById(rsvp?.eventId ?? subjectId)
   if (!page) return
   const { hourCycle } = await getSite(visitor)
   const event = { ...toPublicEvent(page), url: eventUrl(page) }
@@ -73,4 +70,9 @@ export async function queueWebhookDeliveries({
   })()
   const body = webhookBody(kind, at, data, text)
   await transaction((tx) => addDeliveries(tx, { messageId, kind, body }))
+}
+
+/** An RSVP without name or email address; null if it was deleted. */
+function findRsvpForWebhook(id: string) {
+  return db().rsvp.findUnique({ where: { id }, include: { person: { select: { removedAt: true } } } })
 }

@@ -1,8 +1,5 @@
 import { visitCounts } from '#domains/events/attendance/store'
-import type { PastSeat } from '#domains/events/guests/store'
-import { listPastEventsOfGuest } from '#domains/events/guests/store'
-import { listMyRsvps } from '#domains/events/lists/store'
-import type { UpcomingRsvp } from '#domains/events/view'
+import { getRsvpsOfPerson, type RsvpsOfPerson } from '#domains/events/guests/queries'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from '#domains/people/manage/view'
 import { getPeoplePage, getPersonDetails } from '#domains/people/queries'
 import type { Actor } from '#lib/auth/actor'
@@ -20,12 +17,8 @@ export async function getPeople(
 export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
-): Promise<Result<{ person: ManagedPerson; rsvps: UpcomingRsvp[]; past: PastSeat[] }>> {
+): Promise<Result<{ person: ManagedPerson } & RsvpsOfPerson>> {
   const person = await getPersonDetails(actor, id)
   if (!person.ok) return person
-  return ok({
-    person: person.value,
-    rsvps: await listMyRsvps(id),
-    past: await listPastEventsOfGuest(id),
-  })
+  return ok({ person: person.value, ...(await getRsvpsOfPerson(actor, id)) })
 }

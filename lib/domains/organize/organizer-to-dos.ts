@@ -1,11 +1,11 @@
 import { notesAreQueued, waitingForNotes } from '#domains/events/feedback/store'
-import { readMailTopics } from '#domains/events/invitations/topics'
+import { getTopicsToAccept } from '#domains/events/invitations/queries'
 import type { TopicTeaser } from '#domains/events/mail-parts/mail'
-import { readTopicsMessageOffer, topicsMessageLeadMs } from '#domains/events/messages/topics-message'
+import { getTopicsMessageOffer, topicsMessageLeadMs } from '#domains/events/messages/topics-message'
 import { hasModeratorOfferSql, missingModeratorsSql } from '#domains/events/roles/store'
 import { reminderTime } from '#domains/events/rules-reminders'
 import { publishedEvents } from '#domains/events/rules-status'
-import { awaitsApprovalSql } from '#domains/events/store-guest-state-sql'
+import { rsvpAwaitsApprovalSql } from '#domains/events/store-guest-state-sql'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -48,7 +48,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
-       WHERE ${awaitsApprovalSql('r')} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
+       WHERE ${rsvpAwaitsApprovalSql} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
@@ -82,21 +82,21 @@ export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<
     take: 12,
   })
 
-  const toDos = await Promise.all(events.map((event) => findTopicToDo(event, teaser)))
+  const toDos = await Promise.all(events.map((event) => findTopicToDo(actor, event, teaser)))
   return toDos.filter((toDo) => toDo !== null)
 }
 
-async function findTopicToDo(event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
+async function findTopicToDo(actor: Actor, event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
   const about = { eventId: event.id, title: event.title }
 
-  const offer = await readTopicsMessageOffer(event, teaser)
+  const offer = await getTopicsMessageOffer(actor, event.id, teaser)
   if (offer.ok) return { ...about, kind: 'send-topics', count: offer.value.recipients }
 
   const isReminderAhead = new Date() < reminderTime('day', event.startsAt) && !event.mutedReminders.includes('day')
   if (!isReminderAhead) return null
 
-  const { newTitles } = (await readMailTopics(event, teaser)).preview
-  return newTitles.length > 0 ? { ...about, kind: 'accept-topics', count: newTitles.length } : null
+  const topics = await getTopicsToAccept(actor, event.id, teaser)
+  return topics && { ...about, kind: 'accept-topics', count: topics.newTitles.length }
 }
 
 /** The ids of those events that were announced to subscribers. Empty for everyone but organizers. */
