@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { ownEventFilters } from '#tests/architecture/event-status'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/architecture/files'
 import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#tests/architecture/imports'
-import { topLevel } from '#tests/architecture/layout'
+import { maxLooseFiles, topLevel } from '#tests/architecture/layout'
 import { fetchWrappers, pathPatterns, responsePatches } from '#tests/architecture/owners'
 import * as check from '#tests/architecture/text'
 import { needs } from '#tests/support/runner/needs'
@@ -26,6 +26,13 @@ describe('the file tree', () => {
 
   it('has only known kinds of files in lib/', () => {
     expect(sources.flatMap(({ path }) => misplacedFileProblem(path) ?? [])).toEqual([])
+  })
+
+  it('has few loose files in lib/', () => {
+    const loose = sources.filter(({ path }) => /^lib\/[^/]+$/.test(path))
+
+    expect(loose.map(({ path }) => path)).toContain('lib/language.ts')
+    expect(loose.length).toBeLessThanOrEqual(maxLooseFiles)
   })
 
   it('imports only what the layout allows', () => {
@@ -208,7 +215,8 @@ describe('the checks', () => {
       'lib/domains/events/series/helpers.ts',
       'lib/domains/events/unlisted/store.ts',
       'lib/utils.ts',
-      'lib/venues/store.ts',
+      'lib/domains/venues/store.ts',
+      'lib/domains/loose.ts',
       'lib/domains/people/utils.ts',
     ])
       expect(misplacedFileProblem(path), path).not.toBeNull()
@@ -235,6 +243,7 @@ describe('the checks', () => {
     [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from '../db/client.ts'"],
     [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from './rsvp/store.ts'"],
     [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from '#domains/events/rules'"],
+    [check.otherImportStyles, 'app/x/page.tsx', "import { a } from '#lib/domains/events/rules'"],
     [check.testsWithoutHelpers, 'tests/e2e/a.spec.ts', "import { expect, test } from '@playwright/test'"],
     [check.testsWithoutHelpers, 'tests/unit/a.test.ts', "it.skipIf(!nginx)('proxies', () => {})"],
     [check.mocksWithoutReset, 'tests/unit/a.test.ts', "vi.mock('next/headers')"],

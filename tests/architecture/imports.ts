@@ -1,4 +1,4 @@
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { type Import, importsOf, lazyImportsOf, type Source } from '#tests/architecture/files'
 import {
   browserKernel,
@@ -9,7 +9,6 @@ import {
   type FileKind,
   fileKinds,
   folderOrders,
-  kernel,
   kernelLike,
   layerFolders,
   notForApp,
@@ -32,10 +31,10 @@ export function placeOf(path: string): Place | null {
 
 /** What is wrong with the location of a file in lib/; null if it is fine. */
 export function misplacedFileProblem(path: string): string | null {
-  if (!path.startsWith('lib/') || kernel.test(path) || path === 'lib/domains/wire.ts' || path.startsWith('lib/cli/'))
-    return null
+  if (dirname(path) === 'lib' && vagueName.test(basename(path, '.ts'))) return `${path}: name it for its subject`
+  if (!path.startsWith('lib/domains/') || path === 'lib/domains/wire.ts') return null
   const place = placeOf(path)
-  if (!place) return `${path} belongs neither to a domain nor to the kernel`
+  if (!place) return `${path} is not in one of the \`domains\` of tests/architecture/layout.ts`
   if (folderOrders[place.domain]?.includes(folderOf(path)) === false)
     return `${path}: add its folder to \`folderOrders\` in tests/architecture/layout.ts`
   return place.room === null ? `${path}: name it for its kind or its subject` : null

@@ -103,9 +103,8 @@ export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> 
   import: inOrder('. files calls markdown calendar sets formats people community content run'),
 }
 
-/** Files and folders of lib/ that belong to the kernel. */
-export const kernel =
-  /^lib\/(?:env-rules\.mjs|programs\/\w+\.mjs|(?:result|ids|paths|path-classes|env|theme-css|language|log|excel|singleton|in-parallel|lru|tracking|(?:text|time|db|http|images|auth|jobs|metrics|realtime|markdown|calendar|translation)\/.+)\.ts)$/
+/** The most files that may lie in lib/ itself. Beyond that, related ones get a folder. */
+export const maxLooseFiles = 16
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =

@@ -60,7 +60,10 @@ export function otherImportStyles(source: Source): string[] {
   const relative = text.match(/(?<=(?:from |import\(|import )')\.\.?\/(?:[^']*\/)?[^'/]*\.tsx?(?=')/g) ?? []
   const siblings = importsOf(source).filter(({ target }) => dirname(target) === dirname(path))
   const byAlias = siblings.filter(({ target }) => !text.includes(`'./${basename(target)}'`)).map(({ target }) => target)
-  return [...relative.filter((one) => dirname(one) !== '.'), ...byAlias].map((one) => `${path}: ${one}`)
+  const domainsAsLib = text.match(/(?<=')#lib\/domains\/[^']*/g) ?? []
+  return [...relative.filter((one) => dirname(one) !== '.'), ...byAlias, ...domainsAsLib].map(
+    (one) => `${path}: ${one}`,
+  )
 }
 
 /** Browser tests must use our `test`, which waits for hydration, or the evenings' extension of it. Others must say why they skip. */
