@@ -4,7 +4,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getFutureEventsOptions } from '#domains/events/regulars/future-events'
-import { currentActor } from '#lib/http/current-request'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -45,7 +44,7 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
         {tRich('You can choose future events in <link>Settings</link>.', { link })}
       </Notice>
     )
-  const options = (await getFutureEventsOptions(await currentActor(), eventId, email)).filter(
+  const options = (await getFutureEventsOptions(eventId, email)).filter(
     ({ choice }) => !seriesOnly || choice === 'series',
   )
   if (options.length === 0) return null

@@ -28,7 +28,7 @@ export function linkPreviewResponse(
     const cover = photo
       ? await getPhotoAsJpeg(visitor, photo)
       : event?.cover && (await getCoverImage(visitor, event.id))
-    const logo = await getPreviewLogo(visitor)
+    const logo = await getPreviewLogo()
     const drawable = new Set<string>()
     for (const text of [
       facts.kicker,

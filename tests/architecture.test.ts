@@ -60,6 +60,7 @@ describe('the file tree', () => {
   it('wraps every handler under app/api', () => expect(all(check.unwrappedHandlers)).toEqual([]))
   it('keeps clock, random numbers and environment out of pure files', () => expect(all(check.impurities)).toEqual([]))
   it('queries the database only from server files in lib/', () => expect(all(check.strayQueries)).toEqual([]))
+  it('passes an actor only to functions that use it', () => expect(all(check.ignoredActors)).toEqual([]))
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
   it('has no field that cuts pasted text', () => expect(all(check.maxLengthAttributes)).toEqual([]))
   it('has one style of imports', () => expect(all(check.otherImportStyles)).toEqual([]))
@@ -164,9 +165,10 @@ describe('the checks', () => {
 
   it.each([
     ['lib/domains/events/commands.ts', 'reports', 'getReport', 'actor: Actor', 0],
-    ['lib/domains/events/commands.ts', 'reports', 'countReaders', '_actor: Actor', 0],
+    ['lib/domains/events/commands.ts', 'reports', 'countReaders', '', 0],
     ['lib/domains/events/commands.ts', 'reports', 'answerReport', 'actor: Actor', 1],
-    ['lib/domains/events/commands.ts', 'reports', 'getReport', 'id: string', 1],
+    ['lib/domains/events/commands.ts', 'reports', 'getReport', 'id: string', 0],
+    ['lib/domains/events/commands.ts', 'reports', 'readReport', 'id: string', 1],
     ['lib/domains/events/commands.ts', 'commands', 'getReport', 'actor: Actor', 1],
     ['app/x/page.tsx', 'reports', 'getReport', 'actor: Actor', 0],
     ['app/x/page.tsx', 'reports', 'lockReport', 'tx: Tx', 1],
@@ -239,6 +241,7 @@ describe('the checks', () => {
     [check.impurities, 'lib/domains/events/view.ts', 'if (process.env.X) Math.random()'],
     [check.strayQueries, 'lib/domains/events/rules.ts', 'await tx.rsvp.findUnique({})'],
     [check.strayQueries, 'app/x/page.tsx', 'await db().$queryRaw`SELECT 1`'],
+    [check.ignoredActors, 'lib/domains/site/queries.ts', 'export function getSite(_actor: Actor) {}'],
     [check.dangerousHtml, 'components/ui/a.tsx', '<p dangerouslySetInnerHTML={{ __html: text }} />'],
     [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from '../db/client.ts'"],
     [check.otherImportStyles, 'lib/domains/events/store.ts', "import { a } from './rsvp/store.ts'"],

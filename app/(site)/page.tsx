@@ -48,22 +48,22 @@ export default async function HomePage(): Promise<ReactNode> {
   const [site, next, recent, subscribed] = await Promise.all([
     currentSite(),
     currentNextEvent(),
-    getLatestMeetings(actor),
+    getLatestMeetings(),
     getIsSubscribed(actor),
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
 
   const [gathering, later, waiting, remembered, texts] = await Promise.all([
     next && getTopicsAndGuests(actor, next.id),
-    next ? getUpcomingEventsAfter(actor, next, 3) : [],
-    next ? getCarryOverTopicTitles(actor, next.id) : [],
+    next ? getUpcomingEventsAfter(next, 3) : [],
+    next ? getCarryOverTopicTitles(next.id) : [],
     next && getRememberedSeat(actor, await currentCookies(), next.id),
     next ? null : getSiteTextsWithResolvedLinks(actor),
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
   const join = next && (await getJoinOption(actor, next, remembered))
-  const intro = site.tagline || (await getAboutExcerpt(actor))
+  const intro = site.tagline || (await getAboutExcerpt())
 
   return (
     <Page tight>
@@ -80,7 +80,7 @@ export default async function HomePage(): Promise<ReactNode> {
               <NextEventButtons next={next} state={state} later={later} board={board} join={join} />
             </NextEvent>
           ) : (
-            <NoNextEvent site={site} isOnBreak={await getIsOnBreak(actor)}>
+            <NoNextEvent site={site} isOnBreak={await getIsOnBreak()}>
               <SubscribePrompt subscribed={subscribed} source="home" />
             </NoNextEvent>
           )

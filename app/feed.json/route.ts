@@ -1,6 +1,5 @@
 import { getFeed } from '#domains/feeds/queries'
 import { toJsonFeed } from '#domains/feeds/view'
-import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'
 import { paths } from '#lib/paths'
@@ -8,6 +7,6 @@ import { paths } from '#lib/paths'
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'application/feed+json; charset=utf-8',
-    text: toJsonFeed(await getFeed(visitor), env().siteUrl + paths.jsonFeed()),
+    text: toJsonFeed(await getFeed(), env().siteUrl + paths.jsonFeed()),
   }))
 }

@@ -1,6 +1,5 @@
 import { getFeed } from '#domains/feeds/queries'
 import { toAtom } from '#domains/feeds/view'
-import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed-response'
 import { paths } from '#lib/paths'
@@ -9,6 +8,6 @@ import { paths } from '#lib/paths'
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'application/atom+xml; charset=utf-8',
-    text: toAtom(await getFeed(visitor), env().siteUrl + paths.atomFeed()),
+    text: toAtom(await getFeed(), env().siteUrl + paths.atomFeed()),
   }))
 }

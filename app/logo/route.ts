@@ -1,6 +1,5 @@
 import { convertPictureToPngOrJpeg } from '#domains/site/pictures/queries'
 import { getLogo } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { t } from '#lib/translation/t'
@@ -11,7 +10,7 @@ const noLogo = () => new Response(t('There is no logo.'), { status: 404, headers
 
 /** The community's logo. Cached forever if the URL has its version, else revalidated each time. */
 export const GET = handleErrors(async (request: Request) => {
-  const logo = await getLogo(visitor)
+  const logo = await getLogo()
   if (!logo) return noLogo()
   const { searchParams } = new URL(request.url)
   const kind = copyKinds.find((name) => name === searchParams.get('as'))

@@ -37,8 +37,8 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
     getAnnouncementState(actor, event),
     getInviteeCounts(actor, event.id),
     getTopicCount(actor, event.id),
-    takesTopics ? getCarryOverTopicTitles(actor, event.id) : [],
-    past ? getEventRatings(actor, event.id) : null,
+    takesTopics ? getCarryOverTopicTitles(event.id) : [],
+    past ? getEventRatings(event.id) : null,
     takesTopics && getIsOwnFirstEvent(actor, event.id),
   ])
   if (!view) return children

@@ -82,7 +82,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
           ) : (
             <Card className="mb-5">
               <p className="text-muted">
-                {(await getIsOnBreak(actor)) ? (
+                {(await getIsOnBreak()) ? (
                   <TextLink href={paths.organizeEvents()}>
                     {t('You’re taking a break. Open the series to resume it.')}
                   </TextLink>

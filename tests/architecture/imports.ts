@@ -117,7 +117,7 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
   if (from.room === 'store') return 'a store must not import from other domains'
   if (other.room === 'queries') return null
   const text = read(target)
-  const alone = to.names.filter((name) => !takesTx(name, text) && !(other.room === 'subject' && isQuery(name, text)))
+  const alone = to.names.filter((name) => !takesTx(name, text) && !(other.room === 'subject' && isQuery(name)))
   if (to.names.length === 0) return 'use named imports from another domain'
   return alone.length > 0 ? `functions of another domain must take tx: ${alone.join(', ')}` : null
 }
@@ -139,10 +139,8 @@ function takesTx(name: string, text: string): boolean {
   return first === undefined ? !new RegExp(`export (?:async )?function ${name}\\b`).test(text) : first === 'tx'
 }
 
-/** Whether a function of a subject file is a query: its name starts with `get` or `count`, and it takes the actor first. */
-function isQuery(name: string, text: string): boolean {
-  return /^(?:get|count)[A-Z]/.test(name) && /^_?actor$/.test(firstParameter(name, text) ?? '')
-}
+/** Whether a function of a subject file is a query, by its name. */
+const isQuery = (name: string) => /^(?:get|count)[A-Z]/.test(name)
 
 function firstParameter(name: string, text: string): string | undefined {
   return new RegExp(`export (?:async )?function ${name}(?:<[^(]*>)?\\(\\s*(\\w+)`).exec(text)?.[1]

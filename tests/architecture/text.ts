@@ -37,6 +37,11 @@ export function strayQueries({ path, text }: Source): string[] {
   return (found ?? []).map((what) => `${path}: ${what} outside of a server file in lib/`)
 }
 
+/** A function that ignores its actor would look as if it checked permissions (rule 9). */
+export function ignoredActors({ path, text }: Source): string[] {
+  return path.startsWith('lib/') && /\b_actor\b/.test(text) ? [`${path}: takes an actor that it ignores`] : []
+}
+
 /** User text must never become HTML. */
 export function dangerousHtml({ path, text }: Source): string[] {
   if (!/^(?:app|components|lib)\//.test(path) || exemptFiles.dangerousHtml.includes(path)) return []

@@ -94,9 +94,9 @@ const sources: Record<string, Source> = {
         getEvent(actor, event.slug),
         getTopicsAndGuests(actor, event.id),
         getEventRoles(actor, event.id),
-        getCarryOversAndLastHighlights(actor, event.id),
-        getFrequentTopics(actor, event.id),
-        getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),
+        getCarryOversAndLastHighlights(event.id),
+        getFrequentTopics(event.id),
+        getActionsForBoard({ startsAt: event.startsAt.toISOString() }),
       ]),
     differsBy: ['appointed'],
   },
@@ -105,8 +105,8 @@ const sources: Record<string, Source> = {
       const notes = await getNotes(actor, event.slug)
       if (!notes) return null
 
-      const { earlier, later } = await getOtherDiscussions(actor, { id: event.id, day: event.date }, notes.tree)
-      return [notes, [...earlier, ...later], await getNeighborMeetings(actor, event.id)]
+      const { earlier, later } = await getOtherDiscussions({ id: event.id, day: event.date }, notes.tree)
+      return [notes, [...earlier, ...later], await getNeighborMeetings(event.id)]
     },
     differsBy: ['appointed', 'editor'],
     needsWorker: true,
@@ -199,11 +199,11 @@ export async function readSite(world: World): Promise<Reading[]> {
     const values: Record<string, unknown> = {
       ...(user.name === visitorName && {
         'the feeds': Promise.all([
-          getFeed(actor),
+          getFeed(),
           getSitemap(actor),
-          getPublicCalendar(actor),
-          getPastMeetingsPage(actor, 1),
-          getLibraryFirstPage(actor),
+          getPublicCalendar(),
+          getPastMeetingsPage(1),
+          getLibraryFirstPage(),
         ]),
         'the public part of the export': files.public,
       }),

@@ -236,7 +236,7 @@ export const setRegular = step(
 )
 
 const comeAgain = step('PERSON takes the offer after their seat at EVENT was saved', {}, async ({ person, event }) => {
-  const [option] = await getFutureEventsOptions(visitor, event.id, person.email)
+  const [option] = await getFutureEventsOptions(event.id, person.email)
   return option ? acceptFutureEventsOption(option) : null
 })
 

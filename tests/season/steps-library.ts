@@ -30,7 +30,7 @@ export const addLinkFromNotes = userStep(
     ensure((await countLinksToReview(organizer)) > waiting, 'To do doesn’t count the link.')
 
     const added = await addLinkOfNotes(organizer, url)
-    const { topics } = await getLibraryFirstPage(visitor)
+    const { topics } = await getLibraryFirstPage()
     const entry = topics.flatMap(({ items }) => items).find((item) => item.url === url)
     ensure(entry?.line.includes('has the graphs') === true, 'The library doesn’t show the link with its sentence.')
     return added
@@ -42,7 +42,7 @@ export const tidyLibrary = userStep(
   ['organizer'],
   {},
   async ({ world: { organizer } }) => {
-    const revisionOf = async (name: string) => (await getTag(organizer, name))?.revision ?? 0
+    const revisionOf = async (name: string) => (await getTag(name))?.revision ?? 0
     const rename = async (from: string, name: string, mergeInto?: string) =>
       valued(await saveTag(organizer, from, { name, definition: '', mergeInto, revision: await revisionOf(from) }))
 
@@ -56,7 +56,7 @@ export const tidyLibrary = userStep(
     ensure((await getLibrary(visitor, { tag: 'resiliency' })).found === 2, 'A tag’s first name doesn’t find both.')
 
     const deleted = await deleteTag(organizer, 'failure', await revisionOf('failure'))
-    const { startHere } = await getLibraryFirstPage(visitor)
+    const { startHere } = await getLibraryFirstPage()
     ensure(startHere.filter(({ tags }) => tags.length === 0).length === 2, 'Start here lost an entry, or kept the tag.')
     return deleted
   },

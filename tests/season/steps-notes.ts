@@ -49,8 +49,8 @@ export const save = userStep(
 )
 
 /** The site is German meanwhile. It is English again before the checks, which read English emails. */
-async function inGerman<T>({ world }: UserScene, act: () => Promise<T>): Promise<T> {
-  const { name, language } = await getSite(world.organizer)
+async function inGerman<T>(act: () => Promise<T>): Promise<T> {
+  const { name, language } = await getSite()
   const created = await createSite(db(), { name, stage: 'ready' })
   await switchLanguage('de-DE')
   try {
@@ -65,7 +65,7 @@ async function inGerman<T>({ world }: UserScene, act: () => Promise<T>): Promise
 export const publish = userStep('PERSON publishes the notes of EVENT', ['organizer'], {}, (scene) => {
   const act = () => addLine(scene, publishNotes)
   // Not drawn at random, which would change the seasons of all seeds.
-  return scene.event.notes ? inGerman(scene, act) : act()
+  return scene.event.notes ? inGerman(act) : act()
 })
 
 export const importNotes = userStep(

@@ -33,11 +33,11 @@ export const stepDown = userStep(
   async ({ world }) => {
     const { organizer } = world
     const successor = await aMember('Successor', 'organizer')
-    const { name, revision } = await getSite(organizer)
+    const { name, revision } = await getSite()
     await createSite(db(), { name, stage: 'ready' })
     const handover = { successorId: successor.id, hosts: successor.name, contactEmail: successor.email, revision }
     valued(await setRole(organizer, { personId: organizer.id, role: 'member', handover }))
-    const { hosts, contactEmail } = await getSite(successor)
+    const { hosts, contactEmail } = await getSite()
     if (hosts !== successor.name || contactEmail !== successor.email)
       throw new Breach('The successor is the host and the contact', `${hosts}, ${contactEmail}`)
     const back = await setRole(successor, { personId: organizer.id, role: 'organizer' })

@@ -6,7 +6,6 @@ import type { SeriesPrivacy } from '#domains/events/rules-inherited-privacy'
 import { editSeries } from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody } from '#domains/events/series/schema'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { ok } from '#lib/result'
@@ -24,7 +23,7 @@ async function bookByLink({ world, user, event }: UserScene): Promise<{ person: 
   if (!world.workerRuns) return null
 
   for (const person of world.people) {
-    const options = await getFutureEventsOptions(visitor, event.id, person.email)
+    const options = await getFutureEventsOptions(event.id, person.email)
     const token = options.find(({ choice }) => choice === 'series')?.token
     if (!token) continue
 

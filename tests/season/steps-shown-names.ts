@@ -1,7 +1,6 @@
 import { getGuestNames } from '#domains/events/guests/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { getOwnNameChoice } from '#domains/events/rsvp/name-choice'
-import { visitor } from '#lib/auth/actor'
 import { Breach } from '#tests/season/breach'
 import { isAddedAtDoor, meetingOf } from '#tests/season/meetings'
 import { type UserScene, userStep, weighted } from '#tests/season/step'
@@ -28,7 +27,7 @@ async function rsvpWith(scene: UserScene, { named, remembers }: Choice) {
   if (!leftBothChecked) showsName.set(person.name, named)
   if (alwaysNamed !== undefined) person.remembersName = alwaysNamed
 
-  if (named && done.value === 'going' && !(await getGuestNames(visitor, event.id)).includes(person.name))
+  if (named && done.value === 'going' && !(await getGuestNames(event.id)).includes(person.name))
     throw new Breach('Names: “Show my name” shows it', `${person.name} at ${labelOf(event)}`)
   return done
 }

@@ -41,12 +41,12 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
     const { event, personId, mayActForGuest } = page.value
     return Promise.all([
       page.value,
-      getJoinDetailsByRsvpLink(visitor, page.value),
+      getJoinDetailsByRsvpLink(page.value),
       personId && getCarryOverTopicsForRsvp(visitor, { eventId: event.id, personId, mayActForGuest }),
     ])
   },
   feedback: ({ token }) => getFeedbackPageData(visitor, token),
-  'undo-series': ({ token }) => getUndoSeriesPageData(visitor, token),
+  'undo-series': ({ token }) => getUndoSeriesPageData(token),
   j: ({ token }) => getMeetingLinkPageData(visitor, token),
   seat: async ({ token, event }, user) => {
     await openSeatLink(user, token)
@@ -56,12 +56,12 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
     const page = await getInvitation(visitor, token)
     return page.ok ? page.value : null
   },
-  unsubscribe: ({ token }) => getUnsubscribePageData(visitor, token),
-  subscribe: ({ token }) => getSubscribePageData(visitor, token),
-  'notes-request': ({ token }) => getNotesRequestPageData(visitor, token),
-  offer: ({ token }) => getOfferConfirmationPageData(visitor, token),
-  address: ({ token }) => getAddressChangePageData(visitor, token),
-  'sign-in/link': ({ token }) => getPersonBySignInLink(visitor, token),
+  unsubscribe: ({ token }) => getUnsubscribePageData(token),
+  subscribe: ({ token }) => getSubscribePageData(token),
+  'notes-request': ({ token }) => getNotesRequestPageData(token),
+  offer: ({ token }) => getOfferConfirmationPageData(token),
+  address: ({ token }) => getAddressChangePageData(token),
+  'sign-in/link': ({ token }) => getPersonBySignInLink(token),
 }
 
 async function readGuests() {

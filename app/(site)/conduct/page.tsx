@@ -22,7 +22,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   const { draft: id, sent } = await searchParams
   const [texts, readers, draft] = await Promise.all([
     getSiteTextsWithResolvedLinks(actor),
-    countReportReaders(actor),
+    countReportReaders(),
     currentFormDraft('report', id),
   ])
   return (

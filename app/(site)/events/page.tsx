@@ -53,7 +53,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
     currentSite(),
     isFirstPage ? currentNextEvent() : null,
     getEventsPage(actor, 'upcoming', aheadPage),
-    isFirstPage ? getLatestMeetings(actor) : [],
+    isFirstPage ? getLatestMeetings() : [],
   ])
   const [gathering, remembered] = await Promise.all([
     next && getTopicsAndGuests(actor, next.id),
@@ -80,7 +80,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
           />
         </NextEvent>
       ) : isFirstPage ? (
-        <NoNextEvent site={site} isOnBreak={await getIsOnBreak(actor)}>
+        <NoNextEvent site={site} isOnBreak={await getIsOnBreak()}>
           <ButtonLink href={paths.subscribe()} className="sm:self-start">
             {t('Invite me to future events')}
           </ButtonLink>

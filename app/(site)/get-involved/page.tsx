@@ -26,7 +26,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
   const [site, texts, wanted] = await Promise.all([
     currentSite(),
     getSiteTextsWithResolvedLinks(actor),
-    getEventsWithOpenRoles(actor),
+    getEventsWithOpenRoles(),
   ])
   const hasCall = texts.call.markdown !== ''
 
@@ -45,7 +45,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
       ) : null}
       <GetInvolvedCards />
       <EventsWithOpenRoles events={wanted} />
-      <WantedTalks topics={await getRequestedTalkTopics(actor)} />
+      <WantedTalks topics={await getRequestedTalkTopics()} />
     </Page>
   )
 }

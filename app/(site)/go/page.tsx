@@ -2,7 +2,6 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { getWikiLinkPath } from '#domains/resources/mentions/queries'
-import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 
 export const generateMetadata = (): Metadata => ({ robots: { index: false } })
@@ -11,5 +10,5 @@ export const generateMetadata = (): Metadata => ({ robots: { index: false } })
 export default async function FollowLinkPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {
   const { to, event } = await searchParams
   const name = ([to].flat()[0] ?? '').slice(0, 200).toWellFormed()
-  redirect((await getWikiLinkPath(await currentActor(), name, [event].flat()[0])) ?? paths.search(name))
+  redirect((await getWikiLinkPath(name, [event].flat()[0])) ?? paths.search(name))
 }

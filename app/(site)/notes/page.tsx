@@ -7,7 +7,6 @@ import { NotesSearch } from '#components/notes/notes-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getPastMeetingsPage } from '#domains/notes/queries-list'
-import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -20,7 +19,7 @@ export async function generateMetadata({ searchParams }: PageProps<'/notes'>): P
 export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>): Promise<ReactNode> {
   const { page: asked = '1' } = await searchParams
   const page = typeof asked === 'string' && /^[1-9]\d{0,4}$/.test(asked) ? Number(asked) : null
-  const { meetings, hasOlder } = await getPastMeetingsPage(await currentActor(), page ?? 1)
+  const { meetings, hasOlder } = await getPastMeetingsPage(page ?? 1)
   if (page === null || (page > 1 && meetings.length === 0))
     return notFoundPage(t('There are no more notes. You’ve seen the oldest ones.'))
 

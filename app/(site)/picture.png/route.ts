@@ -8,5 +8,5 @@ import { handleErrors } from '#lib/http/handler/handle-json-route'
 /** The site's link preview image: its name, the next event, and the number of guests. */
 export const GET = handleErrors(async (request: Request) => {
   const next = await getNextEvent(visitor)
-  return linkPreviewResponse(request, sitePreviewContent(await getSite(visitor), next), next)
+  return linkPreviewResponse(request, sitePreviewContent(await getSite(), next), next)
 })

@@ -34,14 +34,14 @@ export type LibraryPageData = Entries & { tags: LibraryTag[]; hasCurve: boolean 
 export async function loadLibraryPage(actor: Actor, asked: LibraryFilters): Promise<LibraryPageData> {
   const [entries, tags, hasCurve] = await Promise.all([
     hasLibraryFilters(asked) || asked.sort ? loadList(actor, asked) : loadWholeLibrary(actor, asked.page ?? 1),
-    getMostUsedTags(actor),
-    getHasAdoptionCurve(actor),
+    getMostUsedTags(),
+    getHasAdoptionCurve(),
   ])
   return { ...entries, tags, hasCurve }
 }
 
 async function loadWholeLibrary(actor: Actor, page: number): Promise<Entries> {
-  const firstPage = await getLibraryFirstPage(actor)
+  const firstPage = await getLibraryFirstPage()
   const plainList = { listQuery: {}, firstPage: null, shelves: [], search: null, tagName: undefined }
 
   if (firstPage.topics.length > 0) {
@@ -63,7 +63,7 @@ async function loadList(actor: Actor, asked: LibraryFilters): Promise<Entries> {
 
   const [library, tag] = await Promise.all([
     getLibrary(actor, listQuery, search?.ids),
-    listQuery.tag ? getTag(actor, listQuery.tag) : null,
+    listQuery.tag ? getTag(listQuery.tag) : null,
   ])
   return { listQuery, library, firstPage: null, shelves: [], search, tagName: tag?.name }
 }

@@ -46,7 +46,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
   const actor = await currentActor()
   const data = await loadLibraryPage(actor, asked)
   const { listQuery, library, search, firstPage } = data
-  if (listQuery.tag && !data.tagName && (await getIsDeletedTag(actor, listQuery.tag))) redirect(paths.tags())
+  if (listQuery.tag && !data.tagName && (await getIsDeletedTag(listQuery.tag))) redirect(paths.tags())
 
   const isFiltered = hasLibraryFilters(listQuery)
   if (library.found === 0 && !isFiltered) return <EmptyLibrary />

@@ -23,7 +23,7 @@ export async function searchLibrary(actor: Actor, typed: string): Promise<Librar
 
   // Exact matches stay, since a bare domain is also a search for everything from that website.
   const ids = new Set(byWords?.similar ? [] : byWords?.ids)
-  const id = await getLibraryItemIdByUrl(actor, pasted.url)
+  const id = await getLibraryItemIdByUrl(pasted.url)
   if (id) ids.add(id)
   return { ids, similar: false, problem: null, link: { ...pasted, isKnown: id !== null } }
 }

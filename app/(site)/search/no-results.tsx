@@ -9,8 +9,8 @@ export async function NoResults({ typed }: { typed: string }): Promise<ReactNode
   const actor = await currentActor()
   const [wider, next, tags] = await Promise.all([
     findSearchWithoutFilters(actor, typed),
-    getNextEventAcceptingTopics(actor),
-    getCommonTags(actor, 10),
+    getNextEventAcceptingTopics(),
+    getCommonTags(10),
   ])
   return <NoSearchResults typed={typed} wider={wider} board={next?.slug ?? null} tags={tags} />
 }

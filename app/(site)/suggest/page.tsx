@@ -71,7 +71,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
 
 /** The form for a link that is not in the library. For an organizer, it starts with what published notes say about it. */
 async function NewLink({ actor, link }: { actor: Member; link: PrefilledResource }): Promise<ReactNode> {
-  const [ofNotes, existingTags] = await Promise.all([getLinkOfNotes(actor, link.url), getTagNames(actor)])
+  const [ofNotes, existingTags] = await Promise.all([getLinkOfNotes(actor, link.url), getTagNames()])
   const values = { ...link, title: ofNotes?.title || link.title, line: link.line || ofNotes?.line || '' }
   const isOrganizer = mayEditLibrary(actor)
 

@@ -24,7 +24,7 @@ export const generateMetadata = (): Metadata => ({
 export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Promise<ReactNode> {
   const actor = await currentActor()
   const asked = await searchParams
-  const { placed, tags, page, pages } = await getTags(actor, pageNumber.parse(asked.page))
+  const { placed, tags, page, pages } = await getTags(pageNumber.parse(asked.page))
   const mayPlace = mayEditLibrary(actor)
   return (
     <Page>

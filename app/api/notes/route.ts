@@ -3,4 +3,4 @@ import { listNotesForApi } from '#domains/notes/topics/queries-api'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { ok } from '#lib/result'
 
-export const GET = handle(listPublishedNotes, async ({ actor, query }) => ok(await listNotesForApi(actor, query.page)))
+export const GET = handle(listPublishedNotes, async ({ query }) => ok(await listNotesForApi(query.page)))

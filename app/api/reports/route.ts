@@ -9,10 +9,10 @@ import { ok } from '#lib/result'
 export const POST = handleForm(
   sendReport,
   { name: 'report', back: () => `${paths.conduct()}#report` },
-  async ({ actor, address, body }) => {
+  async ({ address, body }) => {
     const limited = await limitConductReports(address)
     if (!limited.ok) return limited
-    const done = await submitConductReport(actor, body)
+    const done = await submitConductReport(body)
     return done.ok ? ok({ to: paths.reportSent(), status: 202, json: {} }) : done
   },
 )

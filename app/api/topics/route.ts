@@ -3,6 +3,4 @@ import { listTopicsForApi } from '#domains/notes/topics/queries-api'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { ok } from '#lib/result'
 
-export const GET = handle(listDiscussedTopics, async ({ actor, query }) =>
-  ok(await listTopicsForApi(actor, query.page)),
-)
+export const GET = handle(listDiscussedTopics, async ({ query }) => ok(await listTopicsForApi(query.page)))

@@ -7,7 +7,7 @@ import { handleErrors } from '#lib/http/handler/handle-json-route'
 
 /** A picture to embed in a README. It shows the next event or, if none is planned, the site's preview. */
 export const GET = handleErrors(async (request: Request) => {
-  const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
+  const [site, next] = await Promise.all([getSite(), getNextEvent(visitor)])
   const answer = await linkPreviewResponse(
     request,
     next ? eventPreviewContent(next, site, false) : sitePreviewContent(site, null),

@@ -41,7 +41,7 @@ export default async function OrganizeLibraryPage({
   const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
   const [library, tag, waiting, checks, broken] = await Promise.all([
     getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? usualSort }, search?.ids),
-    listQuery.tag ? getTag(actor, listQuery.tag) : null,
+    listQuery.tag ? getTag(listQuery.tag) : null,
     countLinksToReview(actor),
     getDeadLinkReport(actor),
     getBrokenLinks(actor),

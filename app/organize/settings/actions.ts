@@ -44,11 +44,7 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
     },
     done: () => redirectAfterSettingsChange('saved'),
     stale: async (actor, _input, values) => {
-      const theirs = settingsFormValuesOf(
-        await getSite(actor),
-        await getSiteTexts(actor),
-        await getMemberDomains(actor),
-      )
+      const theirs = settingsFormValuesOf(await getSite(), await getSiteTexts(), await getMemberDomains(actor))
       return mergeSettingsEdit(values, theirs)
     },
   })

@@ -35,7 +35,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   const actor = await requireMember(paths.organizeSettings())
   if (!mayEditSite(actor)) return forbiddenPage(t('Only organizers can change site settings.'))
   const { done, at } = await searchParams
-  const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(actor), getBackupStatus(actor)])
+  const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(), getBackupStatus(actor)])
   const [memberDomains, memberCount] = await Promise.all([getMemberDomains(actor), countMembers(actor)])
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   const since = String(at)

@@ -3,7 +3,6 @@ import { commandHashOf } from '#domains/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
 import { lockEvent } from '#domains/events/store'
 import { createBoardIfMissing } from '#domains/events/store-create-board'
-import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -14,7 +13,7 @@ export async function readPrivacy(tx: Tx, id: Id): Promise<Privacy> {
 }
 
 /** An event's privacy settings: the Chatham House Rule, and who may read its board's notes. Anyone may read them. */
-export function getPrivacy(_actor: Actor, eventId: Id): Promise<Privacy> {
+export function getPrivacy(eventId: Id): Promise<Privacy> {
   return readPrivacy(db(), eventId)
 }
 

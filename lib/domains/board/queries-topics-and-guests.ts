@@ -18,8 +18,8 @@ export type TopicsAndGuests = {
 export async function getTopicsAndGuests(actor: Actor, eventId: string): Promise<TopicsAndGuests> {
   const [board, privacy, names] = await Promise.all([
     getPublicTopicsOfEvent(actor, eventId),
-    getPrivacy(actor, eventId),
-    getGuestNames(actor, eventId),
+    getPrivacy(eventId),
+    getGuestNames(eventId),
   ])
   return { board, privacy, names, showsAvatars: !privacy.chathamHouse }
 }

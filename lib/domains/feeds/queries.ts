@@ -12,11 +12,11 @@ import type { FeedItem, FeedView, SitemapPage } from './view.ts'
 const maxFeedItems = 50
 
 /** The latest events and published notes, for the news feed. */
-export async function getFeed(actor: Actor): Promise<FeedView> {
+export async function getFeed(): Promise<FeedView> {
   const { siteUrl } = env()
   const [site, events, notes] = await Promise.all([
-    getSite(actor),
-    getEventNewsFeedItems(actor, maxFeedItems),
+    getSite(),
+    getEventNewsFeedItems(maxFeedItems),
     listLatestNotes(maxFeedItems),
   ])
   const items: FeedItem[] = [
@@ -40,10 +40,10 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
 /** All public pages for the sitemap, the most important first. */
 export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
   const [events, notes, entries, resources, topics] = await Promise.all([
-    getEventSitemapEntries(actor),
+    getEventSitemapEntries(),
     listNotesForSitemap(),
     listEntries(actor),
-    getResourceSlugs(actor),
+    getResourceSlugs(),
     listTopicsForSitemap(),
   ])
   const staticPaths = [

@@ -3,7 +3,6 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -43,7 +42,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
   'site-problem': async ({ check }) => {
     const problem = await db().siteProblem.findUnique({ where: { name: check } })
     if (!problem) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       withLabel(problem.title, isolateBidi(site.name)),
       site,

@@ -1,12 +1,11 @@
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { t } from '#lib/translation/t'
 import type { MailTemplates } from './payload-and-template-types.ts'
 import { isolateBidi, organizerFooter, renderMail } from './render-html-and-text.ts'
 
 export const testMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       t('Test email from {community}', { community: isolateBidi(site.name) }),
       site,

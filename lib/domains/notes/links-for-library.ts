@@ -61,7 +61,7 @@ export async function addLinkOfNotes(actor: Actor, url: string, reach?: Partial<
   const title = link && (link.title || (await getTitleOfWebPage(actor, url, reach)))
   if (link && title) await transaction((tx) => addLinkOnce(tx, actor, { url, title, line: link.line }))
 
-  if (await getResourceByUrl(actor, url)) return ok(null)
+  if (await getResourceByUrl(url)) return ok(null)
   if (link) return fail('invalid', 'title-needed', t('We couldn’t read that page. Enter its title yourself.'))
   return fail('not-found', 'no-such-suggestion', t('That link has changed. Reload the page to see the current ones.'))
 }

@@ -1,6 +1,5 @@
 import { attendanceCount } from '#domains/events/attendance/store'
 import { coverJson, generatedCoverJson } from '#domains/events/pictures/store'
-import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import {
@@ -19,7 +18,7 @@ import {
 // The list of notes. Drafts are never included, not even for organizers.
 
 /** A page of past meetings, with or without notes. The first page has the latest with notes in full, however old. */
-export async function getPastMeetingsPage(_actor: Actor, page: number): Promise<MeetingsPage> {
+export async function getPastMeetingsPage(page: number): Promise<MeetingsPage> {
   const skip = (page - 1) * meetingsPerPage
   const rows = await listMeetingRows(db(), { countInFull: meetingsInFull, skip, take: meetingsPerPage + 1 })
   const meetings = await toListByDate(db(), rows.slice(0, meetingsPerPage))
@@ -27,7 +26,7 @@ export async function getPastMeetingsPage(_actor: Actor, page: number): Promise<
 }
 
 /** The latest meeting with notes in full, after a few newer ones without. If there is none, the last few that were held. */
-export async function getLatestMeetings(_actor: Actor): Promise<ListedMeeting[]> {
+export async function getLatestMeetings(): Promise<ListedMeeting[]> {
   const rows = await listMeetingRows(db(), { countInFull: 1, take: 1 + maxWithoutNotes, onlyHeld: true })
   return splitLatestFromRest(await toListByDate(db(), rows)).latest
 }

@@ -1,4 +1,3 @@
-import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 
@@ -8,7 +7,7 @@ export type NeighborMeeting = { slug: string; title: string; day: string }
 export type NeighborMeetings = { previous: NeighborMeeting | null; next: NeighborMeeting | null }
 
 /** The nearest meetings with published notes before and after an event, in the order of the list of notes. */
-export async function getNeighborMeetings(_actor: Actor, eventId: string): Promise<NeighborMeetings> {
+export async function getNeighborMeetings(eventId: string): Promise<NeighborMeetings> {
   const nearest = (beyond: Prisma.Sql, order: Prisma.Sql) => Prisma.sql`(
     SELECT json_build_object('slug', e."slug", 'title', e."title", 'day', e."date")
       FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'

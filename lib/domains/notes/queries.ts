@@ -109,17 +109,16 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
 
 /** Prepares notes for their page: resolves links, links each topic heading to its page, and loads backlinks. */
 export async function getNotesWithResolvedLinks(
-  actor: Actor,
   { event, status, tree }: NotesView,
   page = 1,
 ): Promise<{ tree: Root; backlinks: Backlinks }> {
   const [headings, backlinks] = await Promise.all([
     listTopicHeadings(db(), event.id),
-    getBacklinks(actor, { kind: 'notes', id: event.id }, page),
+    getBacklinks({ kind: 'notes', id: event.id }, page),
   ])
   // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after
   // `resolveLinks` has replaced any broken link inside a heading with text.
-  const resolved = await resolveLinks(actor, withHeadingAnchors(tree, headings, null), { source: `notes:${event.id}` })
+  const resolved = await resolveLinks(withHeadingAnchors(tree, headings, null), { source: `notes:${event.id}` })
   const isPublic = status === 'published' && isPublicEvent(event)
   return { tree: isPublic ? withHeadingAnchors(resolved, headings, event.slug) : resolved, backlinks }
 }

@@ -6,7 +6,6 @@ import { toPublicEvent } from '#domains/events/view'
 import { getSite } from '#domains/site/queries'
 import { webhookBody } from '#domains/site/webhooks/rules'
 import { addDeliveries } from '#domains/site/webhooks/store'
-import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { Tasks } from '#lib/jobs/queue'
@@ -48,7 +47,7 @@ export async function queueWebhookDeliveries({
   const rsvp = stored ?? deleted
   const page = await getPublicEventById(rsvp?.eventId ?? subjectId)
   if (!page) return
-  const { hourCycle } = await getSite(visitor)
+  const { hourCycle } = await getSite()
   const event = { ...toPublicEvent(page), url: eventUrl(page) }
   const [data, text] = ((): [object, string] => {
     if (kind === 'notes.published') {

@@ -3,7 +3,7 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { getSite } from '#domains/site/queries'
-import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Report } from '#lib/db/generated/client'
@@ -18,7 +18,7 @@ import type { ReportAnswer, ReportBody } from './schema-conduct-reports.ts'
  * Files an anonymous report under the code of conduct, and notifies organizers by email without quoting it. Once the
  * hourly limit for these emails is reached, one delayed email announces all further reports.
  */
-export async function submitConductReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
+export async function submitConductReport(report: ReportBody): Promise<Result<null>> {
   const { what, place = null, contact = null } = report
   return transaction(async (tx) => {
     const reportId = newId()
@@ -80,7 +80,7 @@ export async function getReport(actor: Actor, id: string): Promise<ReportView | 
 }
 
 /** The number of organizers who can read a report. The report form shows it. */
-export async function countReportReaders(_actor: Actor): Promise<number> {
+export async function countReportReaders(): Promise<number> {
   return (await listOrganizerEmails(db())).length
 }
 
@@ -93,7 +93,7 @@ export const reportMails: Pick<MailTemplates, 'report-filed'> = {
     if (open === 0) return null
     return renderMail(
       t('{count, plural, one {New report} other {# new reports}}', { count: open }),
-      await getSite(visitor),
+      await getSite(),
       [
         {
           text: t(

@@ -11,7 +11,6 @@ import { isSignInRequestOpen, signInTokenScope } from '#domains/people/person/ru
 import { findPerson, findPersonByEmail, findSignInRequest } from '#domains/people/person/store'
 import { getSite, getSiteTexts } from '#domains/site/queries'
 import { isMembersOnly } from '#domains/site/view'
-import { visitor } from '#lib/auth/actor'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
@@ -35,7 +34,7 @@ const becauseEmailEntered = () => t('You got this email because someone entered 
 const becauseHasAccount = () => t('You got this email because you have an account with us.')
 
 async function creditsReminder(): Promise<MailBlock[]> {
-  const { credits } = await getSiteTexts(visitor)
+  const { credits } = await getSiteTexts()
   if (!credits.markdown) return []
 
   return [{ text: t('“Who runs this” stays as it is. Check it in Site settings.') }]
@@ -54,7 +53,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'sign-in': async ({ requestId }) => {
     const request = await findSignInRequest(requestId)
     if (!request || !isSignInRequestOpen(request, new Date())) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInTokenScope(request)))
     return renderMail(
       t('Sign in to {community}', { community: isolateBidi(site.name) }),
@@ -76,7 +75,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'address-from': async ({ changeId }) => {
     const change = await findChangeIfOpen(changeId)
     if (!change) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     if (change.oldIsGone)
       return renderMail(
         t('Your email address is about to change: {community}', { community: isolateBidi(site.name) }),
@@ -115,7 +114,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'address-to': async ({ changeId }) => {
     const change = await findChangeIfOpen(changeId)
     if (!change) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       t('Confirm your new email address: {community}', { community: isolateBidi(site.name) }),
       site,
@@ -137,7 +136,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'address-changed': async ({ changeId }, to) => {
     const change = await findAddressChange(db(), changeId)
     if (!change) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const isDone = isConfirmedByBothAddresses(change)
     // Without the old mailbox, the result comes days after the last click, so the new address is told.
     if (to === change.newEmail)
@@ -181,7 +180,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'handed-over': async ({ fromId, stoppedTokens = [] }, to) => {
     const successor = await findPersonByEmail(db(), to)
     if (successor?.role !== 'organizer' || successor.removedAt) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const from = (await findPerson(db(), fromId))?.name
     return renderMail(
       t('You’re taking over: {community}', { community: isolateBidi(site.name) }),
@@ -215,7 +214,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   'role-changed': async ({ role }, to) => {
     const person = await findPersonByEmail(db(), to)
     if (!person || person.removedAt || person.role !== role) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const home = env().siteUrl
     return role === 'organizer'
       ? renderMail(
@@ -239,7 +238,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         )
   },
   farewell: async () => {
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       t('Your data is deleted: {community}', { community: isolateBidi(site.name) }),
       site,

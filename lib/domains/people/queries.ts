@@ -22,10 +22,7 @@ import { byName } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
 
 /** The person that a sign-in link is for. `name` is null if the site has none. Null if the link no longer works. */
-export async function getPersonBySignInLink(
-  _actor: Actor,
-  text: string,
-): Promise<{ email: string; name: string | null } | null> {
+export async function getPersonBySignInLink(text: string): Promise<{ email: string; name: string | null } | null> {
   const token = readToken(text)
   const request = token && (await findSignInRequest(token.id))
   if (!request || !isSignInRequestOpen(request, new Date())) return null
@@ -35,11 +32,7 @@ export async function getPersonBySignInLink(
 }
 
 /** The email address that a code was sent to. Null if the code no longer works, or another browser asked for it. */
-export async function getSignInRequest(
-  _actor: Actor,
-  id: unknown,
-  browser: string | null,
-): Promise<{ email: string } | null> {
+export async function getSignInRequest(id: unknown, browser: string | null): Promise<{ email: string } | null> {
   if (typeof id !== 'string' || !isId(id) || !browser) return null
   const request = await findSignInRequest(id)
   return request && request.browser === browser && isSignInRequestOpen(request, new Date())
@@ -84,7 +77,7 @@ export async function getAccountAndSubscription(actor: Actor, id: string): Promi
 /** The organizers who could take over from this person, each with suggestions for the site's hosts and contact. */
 export async function getSuccessors(actor: Actor, from: ManagedPerson): Promise<Successor[]> {
   if (!isOrganizer(actor)) return []
-  const site = await getSite(actor)
+  const site = await getSite()
   const others = await db().person.findMany({
     where: { role: 'organizer', removedAt: null, id: { not: from.id } },
     select: { id: true, name: true, email: true },

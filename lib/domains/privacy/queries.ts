@@ -27,7 +27,7 @@ function organizerNotesInMailPayload({ reason, note, message, source, parts = []
 /** All stored data about the signed-in person, including their topic votes and thumb votes, which only they may see. */
 export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
   if (actor.kind !== 'member') return signInFirst()
-  const { name: community } = await getSite(actor)
+  const { name: community } = await getSite()
   return transaction(async (tx) => {
     const person = await store.readPerson(tx, actor.id)
     if (!person) return signInFirst()
@@ -126,6 +126,6 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
 export async function getAccountDeletionEligibility(actor: Actor): Promise<{ recent: boolean; isContact: boolean }> {
   if (actor.kind !== 'member') return { recent: false, isContact: false }
   const began = await readSessionStart(db(), actor.sessionId)
-  const isContact = (await getSite(actor)).contactEmail === actor.email
+  const isContact = (await getSite()).contactEmail === actor.email
   return { recent: began !== null && isRecentSignIn(began, new Date()), isContact }
 }

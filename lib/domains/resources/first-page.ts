@@ -14,7 +14,7 @@ const itemsPerShelf = 3
 /** What the library's first page shows. `more` fills it up while few entries have come up. It never has a draft. */
 export type LibraryFirstPage = { startHere: LibraryItem[]; topics: TopicWithItems[]; more: LibraryItem[] }
 
-export async function getLibraryFirstPage(_actor: Actor): Promise<LibraryFirstPage> {
+export async function getLibraryFirstPage(): Promise<LibraryFirstPage> {
   const [startHere, topics] = await Promise.all([listStartHere(db()), listLatestTopicsWithItems(db())])
 
   const cameUp = topics.flatMap(({ items }) => items)

@@ -100,7 +100,7 @@ const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
 /** The tags that the library's page offers, the most used first. */
-export async function getMostUsedTags(_actor: Actor): Promise<LibraryTag[]> {
+export async function getMostUsedTags(): Promise<LibraryTag[]> {
   const tags = await listCommonTags(db(), tagsOffered)
   return tags.toSorted((one, other) => other.uses - one.uses)
 }
@@ -110,19 +110,16 @@ type ApiResource = Omit<LibraryItem, 'page'>
 const withoutPage = ({ page: _page, ...resource }: LibraryItem): ApiResource => resource
 
 /** One page of resources for the API, without the community's own pages. */
-export async function getResources(
-  _actor: Actor,
-  {
-    kind,
-    tag,
-    year,
-    discussed,
-    sort = 'recent',
-    page = 1,
-    limit,
-    url,
-  }: LibraryFilters & { limit: number; url?: string | undefined },
-): Promise<{ resources: ApiResource[]; total: number }> {
+export async function getResources({
+  kind,
+  tag,
+  year,
+  discussed,
+  sort = 'recent',
+  page = 1,
+  limit,
+  url,
+}: LibraryFilters & { limit: number; url?: string | undefined }): Promise<{ resources: ApiResource[]; total: number }> {
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
   const key = tag && (await readCurrentTagKey(db(), tag))
   const which = { tag: key, year, discussed, ids, kinds: kind ? [kind] : resourceKindOrder }
@@ -133,7 +130,7 @@ export async function getResources(
   return { resources: items.map(withoutPage), total: sumOf(counts, which.kinds) }
 }
 
-export async function getResourceById(_actor: Actor, id: string): Promise<Result<ApiResource>> {
+export async function getResourceById(id: string): Promise<Result<ApiResource>> {
   if (!isId(id)) return noSuchResource()
   const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: resourceKindOrder }, 'title', {
     offset: 0,
@@ -142,12 +139,12 @@ export async function getResourceById(_actor: Actor, id: string): Promise<Result
   return item ? ok(withoutPage(item)) : noSuchResource()
 }
 
-export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
+export async function getResourceByUrl(url: string): Promise<{ slug: string; title: string } | null> {
   return findResourceByUrl(db(), url)
 }
 
 /** The resource that has or had this URL, or the entry whose page on this site it is. Null if there is none. */
-export async function getLibraryItemIdByUrl(_actor: Actor, url: string): Promise<string | null> {
+export async function getLibraryItemIdByUrl(url: string): Promise<string | null> {
   const own = url.startsWith(`${env().siteUrl}/`) ? [new URL(url).pathname] : []
   const [found] = await findLinkedItemIds(db(), [url, ...own])
   return found?.id ?? null

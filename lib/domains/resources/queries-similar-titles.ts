@@ -1,9 +1,8 @@
 import { isSimilarTitle, titleSimilaritySql } from '#domains/search/store'
-import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 
-export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
+export async function getSimilarInLibrary(words: string, limit: number): Promise<LibraryHit[]> {
   return findLibraryItemsBySimilarTitle(db(), words, limit)
 }
 

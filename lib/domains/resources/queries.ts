@@ -24,7 +24,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
   if (!found || !mayReadEntry(actor, found)) return null
   const { markdown: _markdown, revision: _revision, updatedAt, ...entry } = found
   const [tree, neighbours] = await Promise.all([
-    resolveLinks(actor, entry.tree, { source: `page:${entry.id}` }),
+    resolveLinks(entry.tree, { source: `page:${entry.id}` }),
     entry.status === 'published' ? readAdjacentEntries(db(), entry) : { newer: null, older: null },
   ])
   return { ...entry, ...neighbours, tree, mayEdit: mayEditLibrary(actor), updatedAt: updatedAt.toISOString() }
@@ -44,6 +44,6 @@ export async function getResourceForEditor(actor: Actor, id: string): Promise<Re
 }
 
 /** The slugs of resources, for the sitemap. All resources are public. */
-export async function getResourceSlugs(_actor: Actor): Promise<string[]> {
+export async function getResourceSlugs(): Promise<string[]> {
   return store.listResourceSlugs(db())
 }

@@ -1,7 +1,6 @@
 import { cache } from 'react'
-import { visitor } from '#lib/auth/actor'
 import { getSite } from './queries.ts'
 import type { SiteView } from './view.ts'
 
 /** The site’s settings, read once per request. */
-export const currentSite: () => Promise<SiteView> = cache(() => getSite(visitor))
+export const currentSite: () => Promise<SiteView> = cache(() => getSite())

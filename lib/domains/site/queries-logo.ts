@@ -44,7 +44,7 @@ async function addBackgroundIfLight(open: SharpConstructor, bytes: Buffer): Prom
   return open(withBackground)
 }
 
-export async function getPreviewLogo(actor: Actor): Promise<PictureCopy | null> {
-  const logo = await getLogo(actor)
+export async function getPreviewLogo(): Promise<PictureCopy | null> {
+  const logo = await getLogo()
   return logo && convertPictureToPngOrJpeg(logo.bytes, 'banner')
 }

@@ -14,7 +14,7 @@ import { defaultSite } from './view-default-site.ts'
 
 export type { SiteView } from './view.ts'
 
-export async function getSite(_actor: Actor): Promise<SiteView> {
+export async function getSite(): Promise<SiteView> {
   return (await store.readSite(db())) ?? defaultSite
 }
 
@@ -37,7 +37,7 @@ export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>)
 }
 
 /** The site’s longer texts. All but the code of conduct can be empty. */
-export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
+export async function getSiteTexts(): Promise<SiteTexts> {
   const texts = await store.readSiteTexts(db())
   return texts.conduct.markdown
     ? texts
@@ -50,7 +50,7 @@ export async function getMemberDomains(actor: Actor): Promise<string[]> {
 }
 
 /** The first sentences of the About text, as plain text. Empty if there is none. */
-export async function getAboutExcerpt(_actor: Actor): Promise<string> {
+export async function getAboutExcerpt(): Promise<string> {
   const { children } = (await store.readSiteTexts(db())).about.tree
   const paragraphs = children.filter((node) => node.type === 'element' && node.tagName === 'p')
   const first = paragraphs.map((node) => textOf(node).replace(/\s+/g, ' ').trim()).find(Boolean)
@@ -58,6 +58,6 @@ export async function getAboutExcerpt(_actor: Actor): Promise<string> {
   return cutAtSentence(first ?? '', 240)
 }
 
-export async function getLogo(_actor: Actor): Promise<Awaited<ReturnType<typeof store.readLogo>>> {
+export async function getLogo(): Promise<Awaited<ReturnType<typeof store.readLogo>>> {
   return store.readLogo(db())
 }

@@ -4,7 +4,6 @@ import { carryOverTopicForMember } from '#domains/board/commands-carry-over'
 import { getCarryOverTopicTitles, getEarlierTopics } from '#domains/board/queries-carry-over'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import { getOwnData } from '#domains/privacy/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import {
@@ -62,7 +61,7 @@ it('offers the topics with the most votes first, also those of an older meeting 
   accepted(await run(mo.claim, later, { type: 'set-phase', phase: 'closed' }))
   const offered = async () => {
     const titles = accepted(await getEarlierTopics(stranger, next)).waiting.map(({ title }) => title)
-    expect((await getCarryOverTopicTitles(visitor, next)).map(({ title }) => title)).toEqual(titles)
+    expect((await getCarryOverTopicTitles(next)).map(({ title }) => title)).toEqual(titles)
     return titles
   }
   expect(await offered()).toEqual(['Tea', 'One vote', 'No votes', 'Naps', 'Cats'])

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { getPrivacy, setPrivacy } from '#domains/board/privacy'
 import { getBoard } from '#domains/board/queries'
 import { type BoardDefaults, defaultBoard } from '#domains/site/schema-board-defaults'
-import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { aBoard, accepted, aMember, run, stranger } from '#tests/integration/support/board'
 import { anEvent, day, fromNow } from '#tests/support/community/factories'
@@ -27,7 +26,7 @@ const ours: BoardDefaults = {
 const unnamed = { name: 'Tea Chat', tagline: '', frequency: '', timeZone: 'UTC' }
 const say = (board: BoardDefaults) =>
   db().site.upsert({ where: { id: 1 }, create: { ...unnamed, ...board }, update: board })
-const isChathamHouse = async (eventId: string) => (await getPrivacy(visitor, eventId)).chathamHouse
+const isChathamHouse = async (eventId: string) => (await getPrivacy(eventId)).chathamHouse
 const settingsOf = async (boardId: string) => accepted(await getBoard(stranger, boardId)).settings
 
 it("creates a board with the community's defaults", async () => {

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { joinBoard } from '#domains/board/commands'
 import { getBoard } from '#domains/board/queries'
 import { getEventRatings } from '#domains/notes/feedback/feedback'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, accepted, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
@@ -27,7 +26,7 @@ it('stores one rating per participant, however often it is sent and from however
   const { me, ratings } = accepted(await getBoard(ana.claim, boardId))
   expect({ mine: me?.rating, ratings }).toEqual({ mine: 5, ratings: { count: 1, values: null } })
   for (const { claim } of people.slice(1)) accepted(await run(claim, boardId, { type: 'rate', value: 2 }))
-  expect(await getEventRatings(visitor, boardId)).toEqual({ count: 3, values: [0, 2, 0, 0, 1] })
+  expect(await getEventRatings(boardId)).toEqual({ count: 3, values: [0, 2, 0, 0, 1] })
 })
 
 it('refuses ratings from people who did not take part, and later than a week after closing', async () => {
@@ -40,7 +39,7 @@ it('refuses ratings from people who did not take part, and later than a week aft
   })
   const [ana] = people
   expect(codeOf(await run(ana?.claim ?? late.claim, boardId, { type: 'rate', value: 3 }))).toBe('rating-over')
-  expect(await getEventRatings(visitor, boardId)).toBeNull()
+  expect(await getEventRatings(boardId)).toBeNull()
 })
 
 it('lets a moderator who has not joined drop a topic, once, and shows everyone that it was dropped', async () => {

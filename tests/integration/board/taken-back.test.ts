@@ -50,11 +50,9 @@ it('links notes with the placeholder as a heading, unless it stands for a topic 
   const boardId = await aBoard()
   const seen = async () => {
     const [early, late] = await Promise.all(
-      ['2026-01-08', '2026-04-09'].map((eventSlug) =>
-        getTopic(visitor, { eventSlug, slug: 'taken-back-by-its-author' }),
-      ),
+      ['2026-01-08', '2026-04-09'].map((eventSlug) => getTopic({ eventSlug, slug: 'taken-back-by-its-author' })),
     )
-    return [early?.later.length, late?.earlier.length, await getFrequentTopics(visitor, boardId)]
+    return [early?.later.length, late?.earlier.length, await getFrequentTopics(boardId)]
   }
   expect(await seen()).toEqual([1, 1, [title]])
   await takeBack(first.id, ana.personId)

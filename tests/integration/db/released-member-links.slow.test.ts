@@ -3,7 +3,6 @@ import { beforeEach, expect, it } from 'vitest'
 import { POST as postJoin } from '#app/api/join/[token]/route'
 import { POST as postRsvp } from '#app/api/rsvps/[token]/route'
 import { getPersonalCalendarFeed } from '#domains/events/calendar/feeds'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Browser, openReleasedSite } from '#tests/integration/db/released-site'
 import { setClock } from '#tests/season/clock'
@@ -18,7 +17,7 @@ it('lets a member’s links show their calendar, open the call and cancel, and s
   await setClock(Date.parse('2099-01-09T01:55Z'))
   const browser = new Browser()
 
-  expect(await getPersonalCalendarFeed(visitor, tokens.gailCalendar)).toContain('Staff table')
+  expect(await getPersonalCalendarFeed(tokens.gailCalendar)).toContain('Staff table')
   expect(await browser.call(postJoin, { token: tokens.gailJoin }, {})).toEqual({ to: 'https://meet.example.org/chat' })
 
   await browser.call(postRsvp, { token: tokens.gailRsvp }, { action: 'cancel' })

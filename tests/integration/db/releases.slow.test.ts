@@ -191,7 +191,7 @@ it.each([
   const slug = '2026-12-26-node.js-vs.-deno-2.0...'
   expect(await getNotes(visitor, slug)).toMatchObject({ event: { title: 'Node.js vs. Deno 2.0…' } })
   const names = ['Permission flags', 'Node.js vs. Deno 2.0…', 'Runtime checklist', 'Vue.js guide']
-  expect(await Promise.all(names.map((name) => getWikiLinkPath(visitor, name)))).toEqual([
+  expect(await Promise.all(names.map((name) => getWikiLinkPath(name)))).toEqual([
     `/notes/${slug}/permission-flags`,
     `/notes/${slug}`,
     '/resources/runtime-checklist',
@@ -426,8 +426,8 @@ describe.each([
 
     expect(await db().site.findMany()).toMatchObject([{ access: 'members', memberDomains: ['staff.example.org'] }])
 
-    for (const former of ['percolators', 'moka-pots']) expect((await getTag(organizer, former))?.name).toBe('Brewers')
-    expect(await getIsDeletedTag(organizer, 'decaf')).toBe(true)
+    for (const former of ['percolators', 'moka-pots']) expect((await getTag(former))?.name).toBe('Brewers')
+    expect(await getIsDeletedTag('decaf')).toBe(true)
     expect((await getLibrary(organizer, { start: true })).items).toHaveLength(3)
 
     const { id, slug } = await eventCalled('Pen and paper')
@@ -475,7 +475,7 @@ describe.each([
 
     const topics = await db().notesTopic.findMany({ where: { eventId: id }, orderBy: { position: 'asc' } })
     expect(topics.map(({ title }) => title)).toEqual(['Descaling', 'Whistles'])
-    const actions = await getActionsForBoard(visitor, { startsAt: endsAt.toISOString() })
+    const actions = await getActionsForBoard({ startsAt: endsAt.toISOString() })
     expect(actions.filter(({ event }) => event.id === id)).toMatchObject([
       { text: 'Action: Buy vinegar' },
       { text: 'Borrow a kettle' },

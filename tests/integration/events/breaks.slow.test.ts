@@ -10,7 +10,6 @@ import { endSeries } from '#domains/events/series/commands-end'
 import { previewSeriesEdit } from '#domains/events/series/queries'
 import { importFile } from '#domains/import/run/commands'
 import { seedEmptySite } from '#domains/sample/seed'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { exported } from '#tests/integration/support/community'
 import { mailbox } from '#tests/integration/support/mails'
@@ -46,13 +45,13 @@ it('skips the dates that no one has heard of, cancels the others, and adds none'
   await runDueJobs()
 
   expect(await dates()).toEqual(['2099-01-08 cancelled', '2099-02-12 skipped', '2099-03-12 skipped'])
-  expect(await getIsOnBreak(visitor)).toBe(true)
+  expect(await getIsOnBreak()).toBe(true)
   for (const { email } of [ana, bo]) {
     const canceled = (await mailbox(email)).filter(({ subject }) => subject.startsWith('Canceled'))
     expect(canceled.map(({ text }) => text)).toEqual([expect.stringContaining('We’re taking a break.')])
   }
 
-  expect(await previewResume(olga, await readSeries())).toEqual(
+  expect(await previewResume(await readSeries())).toEqual(
     ['February 12', 'March 12', 'April 9'].map((day) => expect.stringContaining(day)),
   )
   valued(await resumeSeries(olga, id))
@@ -64,7 +63,7 @@ it('skips the dates that no one has heard of, cancels the others, and adds none'
     '2099-03-12 published',
     '2099-04-09 published',
   ])
-  expect(await getIsOnBreak(visitor)).toBe(false)
+  expect(await getIsOnBreak()).toBe(false)
   expect(await db().rsvp.count({ where: { personId: ana.id, status: 'going', event: { status: 'published' } } })).toBe(
     3,
   )
@@ -99,7 +98,7 @@ it.each([
   const plan = valued(await previewSeriesEdit(olga, id, seriesInput(edit)))
   await editAll(edit)
   expect(await db().event.count({ where: { status: 'published' } })).toBe(0)
-  const shown = await previewResume(olga, await readSeries())
+  const shown = await previewResume(await readSeries())
   valued(await resumeSeries(olga, id))
 
   const events = await db().event.findMany({ where: { status: 'published' }, orderBy: { date: 'asc' } })
@@ -122,7 +121,7 @@ it('is no longer shown once the series has ended', async () => {
 
   valued(await endSeries(olga, id, { reason: 'That was it.' }))
 
-  expect(await getIsOnBreak(visitor)).toBe(false)
+  expect(await getIsOnBreak()).toBe(false)
 })
 
 it('moves to another site with an export', async () => {

@@ -25,9 +25,9 @@ function entriesOf(text: string | null) {
   return Object.fromEntries(entries)
 }
 
-const publicEntries = async () => entriesOf(await getPublicCalendar(visitor))
+const publicEntries = async () => entriesOf(await getPublicCalendar())
 const tokenOf = async (member: Member) => (await getCalendarToken(member)) ?? ''
-const ownEntries = async (member: Member) => entriesOf(await getPersonalCalendarFeed(visitor, await tokenOf(member)))
+const ownEntries = async (member: Member) => entriesOf(await getPersonalCalendarFeed(await tokenOf(member)))
 
 const past = (days: number) => ({ startsAt: fromNow(-days * day - hour), endsAt: fromNow(-days * day) })
 
@@ -61,15 +61,14 @@ it('has the link to join only in the calendars of people with a seat and moderat
   const [ana, bo, mo, cy] = [await aMember('Ana'), await aMember('Bo'), await aMember('Mo'), await aMember('Cy')]
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, event.id))
   await db().eventModerator.create({ data: { eventId: event.id, personId: mo.id } })
-  expect(await getPublicCalendar(visitor)).not.toContain(room)
+  expect(await getPublicCalendar()).not.toContain(room)
   expect((await ownEntries(ana)).Next).toMatchObject({ status: 'CONFIRMED', about: expect.stringContaining('/j/') })
-  expect(await getPersonalCalendarFeed(visitor, await tokenOf(ana))).not.toContain(room)
+  expect(await getPersonalCalendarFeed(await tokenOf(ana))).not.toContain(room)
   expect((await ownEntries(mo)).Next?.about).toContain(room)
   const waiting = await ownEntries(bo)
   expect(Object.keys(waiting)).toEqual(['Waitlist: Next'])
   expect(waiting['Waitlist: Next']?.status).toBe('TENTATIVE')
-  for (const secret of [room, '/j/'])
-    expect(await getPersonalCalendarFeed(visitor, await tokenOf(bo))).not.toContain(secret)
+  for (const secret of [room, '/j/']) expect(await getPersonalCalendarFeed(await tokenOf(bo))).not.toContain(secret)
   expect(await ownEntries(cy)).toEqual({})
   valued(await cancelRsvpAsMember(ana, event.id))
   expect(await ownEntries(ana)).toEqual({})
@@ -78,15 +77,15 @@ it('has the link to join only in the calendars of people with a seat and moderat
 it('stops serving an address that was replaced, cut short, or belongs to someone who was blocked', async () => {
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
   const old = await tokenOf(ana)
-  expect(await getPersonalCalendarFeed(visitor, old)).toContain('BEGIN:VCALENDAR')
+  expect(await getPersonalCalendarFeed(old)).toContain('BEGIN:VCALENDAR')
   valued(await resetCalendarUrl(ana))
-  expect(await getPersonalCalendarFeed(visitor, old)).toBeNull()
+  expect(await getPersonalCalendarFeed(old)).toBeNull()
   expect(await ownEntries(ana)).toEqual({})
   const current = await tokenOf(bo)
   for (const bad of ['', 'nonsense', current.slice(0, -5), current.replace(bo.id, ana.id)])
-    expect(await getPersonalCalendarFeed(visitor, bad)).toBeNull()
+    expect(await getPersonalCalendarFeed(bad)).toBeNull()
   await db().person.update({ where: { id: bo.id }, data: { removedAt: new Date() } })
-  expect(await getPersonalCalendarFeed(visitor, current)).toBeNull()
+  expect(await getPersonalCalendarFeed(current)).toBeNull()
   expect(codeOf(await resetCalendarUrl(visitor))).toBe('sign-in-first')
 })
 
@@ -95,7 +94,7 @@ it('answers 304 until an event changes', async () => {
   const ask = (headers: Record<string, string> = {}) =>
     feedResponse(new Request('http://here/', { headers }), async () => ({
       type: 'text/calendar',
-      text: await getPublicCalendar(visitor),
+      text: await getPublicCalendar(),
     }))
   const etag = (await ask()).headers.get('etag') ?? ''
   expect(etag).toMatch(/^".{22}"$/)
@@ -106,7 +105,7 @@ it('answers 304 until an event changes', async () => {
 
 it('asks the database as often for many events as for one', async () => {
   await anEvent()
-  const few = await statementsOf(() => getPublicCalendar(visitor))
+  const few = await statementsOf(() => getPublicCalendar())
   for (let more = 0; more < 20; more++) await anEvent()
-  expect(await statementsOf(() => getPublicCalendar(visitor))).toBe(few)
+  expect(await statementsOf(() => getPublicCalendar())).toBe(few)
 })

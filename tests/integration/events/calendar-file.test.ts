@@ -45,7 +45,7 @@ it('is an invitation for guests with a seat, signed in or by mailed link', async
   valued(await rsvpAsMember(ana, event.id))
   await deliver()
   const [mail] = await mailbox(ana.email)
-  const links = await getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp'))))
+  const links = await getAddToCalendarLinks(valued(await getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp'))))
   const token = new URL(links?.file ?? '', local.siteUrl).searchParams.get('rsvp') ?? ''
   const [sent] = await invitations(ana.email)
   for (const file of [await fileOf(event, ana), await fileOf(event, visitor, token)]) {
@@ -63,7 +63,7 @@ it('is offered to guests with a seat next to Google Calendar and Outlook.com, on
   await deliver()
   const [mail] = await mailbox(ana.email)
   const token = tokenIn(mail, 'rsvp')
-  const shown = async () => getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, token)))
+  const shown = async () => getAddToCalendarLinks(valued(await getRsvpLinkPageData(visitor, token)))
   const links = await shown()
   expect(new URL(links?.google ?? '').hostname).toBe('calendar.google.com')
   expect(new URL(links?.outlook ?? '').hostname).toBe('outlook.live.com')
@@ -85,7 +85,7 @@ it.each([
   await deliver()
   const token = tokenIn((await mailbox(ana.email))[0], 'rsvp')
 
-  const links = await getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, token)))
+  const links = await getAddToCalendarLinks(valued(await getRsvpLinkPageData(visitor, token)))
   expect(new URL(links?.google ?? '').searchParams.get('details')).toMatch(description)
   expect(new URL(links?.outlook ?? '').searchParams.get('body')).toMatch(description)
 })

@@ -42,7 +42,7 @@ describe('closing the board during the event', () => {
     const { running, later, olga, organizer, close } = await twoEvents()
     await close()
     expect((await getNextEvent(visitor))?.id).toBe(later.id)
-    expect(idsOf(await getUpcomingEvents(visitor, 5))).toEqual([later.id])
+    expect(idsOf(await getUpcomingEvents(5))).toEqual([later.id])
     expect(idsOf((await getEventsPage(visitor, 'upcoming', 1)).events)).toEqual([later.id])
     expect(idsOf((await getEventsPage(visitor, 'past', 1)).events)).toEqual([running.id])
     expect((await getTurnout(organizer, 1)).events).toMatchObject([{ event: { id: running.id } }])

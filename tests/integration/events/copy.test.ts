@@ -81,10 +81,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   expect([slug, startsAt.toISOString()]).toEqual(['2099-08-13-coffee-chat-08', '2099-08-13T16:30:00.000Z'])
   expect(uid).not.toBe(before.uid)
   expect(await getCoverForForm(olga, { of: 'event', id: made.id })).toMatchObject({ alt: 'A table' })
-  expect([await getDirections(visitor, after), (await getVenuePhoto(visitor, after))?.alt]).toEqual([
-    'The blue door.',
-    'A door',
-  ])
+  expect([await getDirections(after), (await getVenuePhoto(after))?.alt]).toEqual(['The blue door.', 'A door'])
 
   expect(await getEvent(ana, slug)).toBeNull()
   valued(await publishEvent(olga, made.id))

@@ -228,10 +228,10 @@ it('lists the open roles of upcoming events for everyone', async () => {
   await anEvent()
   valued(await cancelEvent(olga, off.id, 'The room is gone.'))
   expect(codeOf(await volunteerForRole(ana, off.id, 'host'))).toBe('event-cancelled')
-  expect(await getEventsWithOpenRoles(visitor)).toMatchObject([
+  expect(await getEventsWithOpenRoles()).toMatchObject([
     { id: event.id, needed: '1 host and 2 speakers' },
     { id: later.id, needed: '2 hosts' },
   ])
   valued(await volunteerForRole(ana, event.id, 'host'))
-  expect((await getEventsWithOpenRoles(visitor))[0]).toMatchObject({ id: event.id, needed: '2 speakers' })
+  expect((await getEventsWithOpenRoles())[0]).toMatchObject({ id: event.id, needed: '2 speakers' })
 })

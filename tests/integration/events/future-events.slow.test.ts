@@ -5,7 +5,6 @@ import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { getUndoSeriesPageData, undoSeriesBooking } from '#domains/events/rsvp/undo-series-booking'
 import { createSeries } from '#domains/events/series/commands'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
@@ -17,7 +16,7 @@ async function aGuestOfASeries() {
   valued(await createSeries(await aMember('Olga', 'organizer'), seriesInput({ ahead: '2' })))
   const [first = '', second = ''] = (await db().event.findMany({ orderBy: { startsAt: 'asc' } })).map(({ id }) => id)
   const ana = await aMember('Ana')
-  const optionsAt = (eventId: string) => getFutureEventsOptions(visitor, eventId, ana.email)
+  const optionsAt = (eventId: string) => getFutureEventsOptions(eventId, ana.email)
   const choicesAfterRsvp = async (eventId: string) => {
     valued(await rsvpAsMember(ana, eventId))
     return (await optionsAt(eventId)).map(({ choice }) => choice)
@@ -89,7 +88,7 @@ it('emails an Undo that gives the booked seats to the waitlist, and keeps the ea
   const { first, second, ana, undo } = await aBookingByLink()
   const bo = await aMember('Bo')
   expect(valued(await rsvpAsMember(bo, second))).toBe('waitlisted')
-  expect(await getUndoSeriesPageData(visitor, undo)).toMatchObject({ canUndo: true, dates: { length: 1 } })
+  expect(await getUndoSeriesPageData(undo)).toMatchObject({ canUndo: true, dates: { length: 1 } })
 
   for (const done of await Promise.all([undoSeriesBooking(undo), undoSeriesBooking(undo)])) valued(done)
   await runDueJobs()
@@ -97,7 +96,7 @@ it('emails an Undo that gives the booked seats to the waitlist, and keeps the ea
     { eventId: first, personId: ana.id, status: 'going' },
     { eventId: second, personId: bo.id, status: 'going' },
   ])
-  expect(await getUndoSeriesPageData(visitor, undo)).toMatchObject({ canUndo: false })
+  expect(await getUndoSeriesPageData(undo)).toMatchObject({ canUndo: false })
 })
 
 it('takes an emailed seat out of the calendar, also after the series was turned off in Settings', async () => {

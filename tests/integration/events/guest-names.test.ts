@@ -26,7 +26,7 @@ const act = (link: string, action: RsvpAction, who = visitor as Parameters<typeo
 
 it('names only guests with a seat who chose it, while the event is ahead', async () => {
   const event = await anEvent({ capacity: 2 })
-  const names = () => getGuestNames(visitor, event.id)
+  const names = () => getGuestNames(event.id)
   const [ana, bo, cy] = [
     (await aRequest(event, 'ana@example.org', { name: 'Ana' })).link,
     (await aRequest(event, 'bo@example.org', { name: 'Bo' })).link,
@@ -65,10 +65,10 @@ it('forgets the choice of someone who cancels and RSVPs again', async () => {
   const [rsvp] = await rsvpsOf(event)
   const link = linkOf(event, rsvp?.id ?? '', ana.email)
   valued(await act(link, { action: 'change', named: true }, ana))
-  expect(await getGuestNames(visitor, event.id)).toEqual(['Ana'])
+  expect(await getGuestNames(event.id)).toEqual(['Ana'])
   valued(await cancelRsvpByLink(link))
   valued(await rsvpAsMember(ana, event.id))
-  expect(await getGuestNames(visitor, event.id)).toEqual([])
+  expect(await getGuestNames(event.id)).toEqual([])
 })
 
 it('keeps one choice for guests and their roles, which a forwarded link can only take back', async () => {
@@ -78,7 +78,7 @@ it('keeps one choice for guests and their roles, which a forwarded link can only
   const [rsvp] = await rsvpsOf(event)
   const link = linkOf(event, rsvp?.id ?? '', ana.email)
   const shown = async () => [
-    await getGuestNames(visitor, event.id),
+    await getGuestNames(event.id),
     (await getEventRoles(visitor, event.id)).flatMap(({ names }) => names),
   ]
   expect(codeOf(await act(link, { action: 'change', named: true }))).toBe('sign-in-for-that')

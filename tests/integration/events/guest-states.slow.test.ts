@@ -131,7 +131,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     'canceled/declined',
     'canceled/blocked',
   ])
-  const calendar = async (guest: Member) => getPersonalCalendarFeed(visitor, (await getCalendarToken(guest)) ?? '')
+  const calendar = async (guest: Member) => getPersonalCalendarFeed((await getCalendarToken(guest)) ?? '')
   expect(await calendar(guests['to-approve'])).toContain('SUMMARY:Waiting for approval: ')
   expect(await calendar(guests.offered)).toContain('SUMMARY:Seat offered: ')
   await deliver()

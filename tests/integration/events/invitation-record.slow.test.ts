@@ -11,7 +11,6 @@ import { skipSeriesDate } from '#domains/events/series/commands'
 import { resendFailedMails } from '#domains/mail/commands'
 import { setOwnSubscription, unsubscribe } from '#domains/people/subscriptions/commands'
 import { markLocalMailUnsent } from '#domains/sample/leave-local-mode'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import {
   announce,
@@ -113,7 +112,7 @@ it('offers every seat of the series once more after a first visit', async () => 
   const { second, ana } = await thanked()
   valued(await acceptInvitation(await invitationOf(ana), {}))
 
-  expect(await getFutureEventsOptions(visitor, second, ana.email)).toMatchObject([{ choice: 'series' }])
+  expect(await getFutureEventsOptions(second, ana.email)).toMatchObject([{ choice: 'series' }])
 })
 
 it('counts a thank-you and a message from the local mailbox only once they are sent again', async () => {
@@ -149,7 +148,7 @@ it('sends a new subscriber the invitation that they missed, once, unless they ha
 it('offers a new subscriber the next event only on the page, until its invitation goes out', async () => {
   const [event, ana] = [await anEvent(), await aMember('Ana')]
   valued(await setOwnSubscription(ana, 'on'))
-  const seatPath = async () => (await getNextEventForSubscriber(visitor, ana.email))?.seatPath ?? ''
+  const seatPath = async () => (await getNextEventForSubscriber(ana.email))?.seatPath ?? ''
 
   expect(await newsFor(ana)).toEqual([])
   expect(valued(await acceptInvitation((await seatPath()).replace('/invitation/', ''), {}))).toEqual({ created: true })

@@ -100,9 +100,9 @@ it('lets guests of the last event unsubscribe, who never subscribed', async () =
   const [mail] = (await mailbox(ana.email)).filter(({ subject }) => subject === 'Bring a mug')
   expect(mail?.headers).toMatchObject({ 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' })
   const token = /\/unsubscribe\/([\w.-]+)/.exec(mail?.text ?? '')?.[1] ?? ''
-  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'subscribed', email: ana.email })
+  expect(await getUnsubscribePageData(token)).toEqual({ state: 'subscribed', email: ana.email })
   for (let times = 0; times < 2; times++) valued(await unsubscribe(token))
-  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'ended', email: ana.email, undo: false })
+  expect(await getUnsubscribePageData(token)).toEqual({ state: 'ended', email: ana.email, undo: false })
   expect(codeOf(await send())).toBe('no-recipients')
 })
 

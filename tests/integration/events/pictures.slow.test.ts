@@ -114,20 +114,20 @@ it('saves a photo of the place with the directions, for all events there', async
     saveVenue(olga, { id: event.id, directions: 'The blue door.', ...change }, bytes)
   expect(await save({}, await red())).toMatchObject({ failure: { fields: { alt: [/what the photo shows/] } } })
   valued(await save({ alt: 'A blue door' }, await red()))
-  const photo = await getVenuePhoto(visitor, next)
+  const photo = await getVenuePhoto(next)
   expect(photo).toMatchObject({ alt: 'A blue door', width: 60, height: 40 })
   expect(await getPicture(visitor, idOf(photo), 'small')).toMatchObject({ isPublic: true })
   valued(await save({ alt: 'The blue door' }))
-  expect(await getVenuePhoto(visitor, next)).toEqual({ ...photo, alt: 'The blue door' })
+  expect(await getVenuePhoto(next)).toEqual({ ...photo, alt: 'The blue door' })
 
   const { revision } = await db().event.findUniqueOrThrow({ where: { id: event.id } })
   const corrected = 'Room 5, 12 Main St'
   valued(
     await editEvent(olga, event.id, revision, eventBody.parse({ ...details, place: corrected }), { samePlace: true }),
   )
-  expect(await getVenuePhoto(visitor, { place: corrected })).toEqual({ ...photo, alt: 'The blue door' })
+  expect(await getVenuePhoto({ place: corrected })).toEqual({ ...photo, alt: 'The blue door' })
   valued(await save({ removePhoto: true }))
-  expect(await getVenuePhoto(visitor, { place: corrected })).toBeNull()
+  expect(await getVenuePhoto({ place: corrected })).toBeNull()
 })
 
 it('is for organizers', async () => {

@@ -6,7 +6,6 @@ import { getAllGuests } from '#domains/events/guests/queries'
 import { listGuestsToApprove } from '#domains/events/guests/store'
 import { importFile } from '#domains/import/run/commands'
 import { seedEmptySite } from '#domains/sample/seed'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { run, stranger } from '#tests/integration/support/board'
@@ -18,7 +17,7 @@ import { resetDatabase } from '#tests/support/database/database'
 const strict = { chathamHouse: true, notesHidden: true }
 const open = { chathamHouse: false, notesHidden: false }
 const past = () => ({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
-const privacyOf = ({ id }: { id: string }) => getPrivacy(visitor, id)
+const privacyOf = ({ id }: { id: string }) => getPrivacy(id)
 const setDefaults = (data: typeof strict) => db().site.updateMany({ data })
 
 it('keeps the rule and the readers of an event whose board no one opened', async () => {

@@ -14,7 +14,7 @@ import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { aMember, anEvent, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
-const namesAt = (event: { id: string }) => getGuestNames(visitor, event.id)
+const namesAt = (event: { id: string }) => getGuestNames(event.id)
 
 async function remembered() {
   const [ana, first, next] = [await aMember('Ana'), await anEvent(), await anEvent()]

@@ -100,10 +100,10 @@ describe.each([true, false])('a link that gives the seat: %s', (givesSeat) => {
     const answers = JSON.stringify([
       page,
       await getJoinOption(visitor, page.event, { email, by: 'rsvp-link', givesSeat: page.givesSeat }),
-      await getJoinDetailsByRsvpLink(visitor, page),
-      await getAddToCalendarLinks(visitor, page),
+      await getJoinDetailsByRsvpLink(page),
+      await getAddToCalendarLinks(page),
       await getEventIcsFile(visitor, event.slug, token),
-      await getPersonalCalendarFeed(visitor, feed ?? ''),
+      await getPersonalCalendarFeed(feed ?? ''),
     ]).replaceAll('\\r\\n ', '')
 
     const tokens = answers.match(new RegExp(`${ana.rsvp.id}\\.\\w+\\.[\\w-]+`, 'g'))

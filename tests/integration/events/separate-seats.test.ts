@@ -108,7 +108,7 @@ it('tells the place to guests in person, and a personal link to those online', a
   expect(JSON.stringify(toMax)).not.toContain(joinUrl)
   expect(JSON.stringify(toMax)).not.toContain('Back room')
   expect([await getMeetingUrl(mia, event.id), await getMeetingUrl(max, event.id)]).toEqual([null, joinUrl])
-  const own = async (member: typeof mia) => getPersonalCalendarFeed(visitor, (await getCalendarToken(member)) ?? '')
+  const own = async (member: typeof mia) => getPersonalCalendarFeed((await getCalendarToken(member)) ?? '')
   expect(await own(mia)).toContain('Back room')
   for (const calendar of [await own(mia), (await getEventIcsFile(mia, event.slug))?.text])
     for (const link of [joinUrl, '/j/']) expect(calendar).not.toContain(link)

@@ -54,8 +54,8 @@ it.each([
     return {
       'public files': await files(visitor),
       'own files': await files(ana),
-      'public feed': entriesOf(await getPublicCalendar(visitor)),
-      'own feed': entriesOf(await getPersonalCalendarFeed(visitor, (await getCalendarToken(ana)) ?? '')),
+      'public feed': entriesOf(await getPublicCalendar()),
+      'own feed': entriesOf(await getPersonalCalendarFeed((await getCalendarToken(ana)) ?? '')),
       emails: mailed.slice(0, made.length).flatMap(({ content }) => entriesOf(content)),
     }
   }

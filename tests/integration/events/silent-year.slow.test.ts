@@ -16,7 +16,7 @@ import { setRole } from '#domains/people/commands'
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
 import { workers } from '#domains/wire'
-import { type Member, visitor } from '#lib/auth/actor'
+import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aGuest, aTopic } from '#tests/integration/support/board'
@@ -123,18 +123,18 @@ it('holds three meetings, is silent for a year, is handed over and starts again'
   expect(await countInvitations(subscriber)).toBe(invitations)
   expect(await questionsTo(olga)).toHaveLength(1)
   for (const guest of [regular, subscriber, nia]) expect(await questionsTo(guest)).toEqual([])
-  expect(JSON.stringify(await getLatestMeetings(visitor))).toContain('Retries on 2031-03-13')
+  expect(JSON.stringify(await getLatestMeetings())).toContain('Retries on 2031-03-13')
 
   // Olga answers her old email, and hands over.
   const token = tokenIn((await questionsTo(olga))[0], 'still-meeting')
   valued(await answerStillMeetingByLink(token, 'take-break'))
-  expect(await getIsOnBreak(visitor)).toBe(true)
+  expect(await getIsOnBreak()).toBe(true)
   valued(await setRole(olga, { personId: nia.id, role: 'organizer' }))
   const handover = {
     successorId: nia.id,
     hosts: 'Nia',
     contactEmail: nia.email,
-    revision: (await getSite(olga)).revision,
+    revision: (await getSite()).revision,
   }
   valued(await setRole(olga, { personId: olga.id, role: 'member', handover }))
   expect(await getStillMeetingPage(token)).toBeNull()
@@ -160,7 +160,7 @@ it('holds three meetings, is silent for a year, is handed over and starts again'
   ])
   expect(await countInvitations(subscriber)).toBe(invitations + 1)
   expect((await mailbox(regular.email))[0]?.text).toContain('July 13')
-  expect(await getIsOnBreak(visitor)).toBe(false)
+  expect(await getIsOnBreak()).toBe(false)
 }, 300_000)
 
 async function takePartOnBoard(eventId: string, ...names: string[]) {
@@ -213,7 +213,7 @@ it('doesn’t ask right after a handover, or about a series that has ended', asy
     await setRole(olga, {
       personId: olga.id,
       role: 'member',
-      handover: { successorId: nia.id, hosts: 'Nia', revision: (await getSite(olga)).revision },
+      handover: { successorId: nia.id, hosts: 'Nia', revision: (await getSite()).revision },
     }),
   )
 

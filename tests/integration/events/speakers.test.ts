@@ -81,7 +81,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
   valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   valued(await undoCancelAsMember(sam, event.id))
   expect(await holders(event)).toEqual([])
-  expect(await getRequestedTalkTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics()).toEqual([])
 })
 
 it('refuses to save over what another organizer did to an offer', async () => {

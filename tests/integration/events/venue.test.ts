@@ -23,7 +23,7 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   expect(await getMeetingLinkAndDoorCode(olga, event.id)).toEqual(known)
   for (const actor of [mia, visitor]) expect(await getMeetingLinkAndDoorCode(actor, event.id)).toBeNull()
   expect(await getMeetingLinkAndDoorCode(ana, next.id)).toBeNull()
-  expect(await getDirections(visitor, next)).toBe(directions)
+  expect(await getDirections(next)).toBe(directions)
   await deliver()
   const [mail] = await mailbox(ana.email)
   for (const said of ['Door code: tulip#4', 'Third floor.', 'https://www.google.com/maps/search/?api=1&query=Room+5'])

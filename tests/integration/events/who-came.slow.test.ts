@@ -215,7 +215,7 @@ describe('after the board is closed', () => {
     const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackTokenScope({ eventId: event.id, email }))
     const cookies = header(guestSetCookieHeaderOf(event.id, guest.guest ?? ''))
     accepted(await submitFeedback(token, { action: 'rate', value: 2 }, cookies))
-    expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
+    expect(await getEventRatings(event.id)).toMatchObject({ count: 1 })
   })
 })
 

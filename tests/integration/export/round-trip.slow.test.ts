@@ -8,7 +8,6 @@ import { importFile } from '#domains/import/run/commands'
 import type { ImportOptions } from '#domains/import/schema'
 import { seedEmptySite } from '#domains/sample/seed'
 import { workers } from '#domains/wire'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
@@ -128,7 +127,7 @@ it('keeps which topics were taken back, and tells it by the title in an export o
 })
 
 it('keeps the ids of notes in the feeds, also those from an export of 0.6.0', async () => {
-  const feedIds = async () => (await getFeed(visitor)).items.map(({ id }) => id).sort()
+  const feedIds = async () => (await getFeed()).items.map(({ id }) => id).sort()
   const { past } = await openCommunity()
   const ids = await feedIds()
   const files = await movedOut()

@@ -184,7 +184,7 @@ it('puts old events and their notes behind the next event in the feed', async ()
     ...Object.fromEntries(days.map((date) => [`${date}.md`, `We talked on day ${date.slice(-2)}.`])),
     'a.ics': calendarOf(['UID:a', 'SUMMARY:Tea', 'DTSTART:20240402T180000Z', 'STATUS:CANCELLED']),
   })
-  const { items } = await getFeed(visitor)
+  const { items } = await getFeed()
   expect([items.length, items[0]?.title]).toEqual([50, expect.stringMatching(/^Next · /)])
 })
 

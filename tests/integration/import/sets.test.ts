@@ -4,7 +4,6 @@ import type { ImportOptions } from '#domains/import/schema'
 import { recordImportedKeys } from '#domains/import/store'
 import { getFrequentTopics } from '#domains/notes/topics/queries-similar-topics'
 import { decideSuggestionFolder, getSuggestions } from '#domains/resources/suggestions/suggestions'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
@@ -67,7 +66,7 @@ it('calls no heading popular that only imported notes have', async () => {
     '2023-01-03.md': '# Tea\n\n## Other business\n\nNone.',
     '2023-02-07.md': '# Tea\n\n## Other business\n\nNone.',
   })
-  expect([await db().notesTopic.count(), await getFrequentTopics(visitor, newId())]).toEqual([2, []])
+  expect([await db().notesTopic.count(), await getFrequentTopics(newId())]).toEqual([2, []])
 })
 
 it('approves bookmarks by folder or all at once, except private ones and calls', async () => {

@@ -4,7 +4,6 @@ import { getPersonalCalendarFeed, getPublicCalendar } from '#domains/events/cale
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { getCalendarToken } from '#domains/people/account/personal-calendar-url'
 import { seedEmptySite } from '#domains/sample/seed'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { sendEveryMail } from '#tests/integration/support/send-every-mail'
@@ -45,8 +44,8 @@ it.each([online, inPerson])(
 it('warns in a personal calendar feed, and not in the public one', async () => {
   const ana = await aMember('Ana')
   valued(await rsvpAsMember(ana, (await anEvent(online)).id))
-  const personal = await getPersonalCalendarFeed(visitor, (await getCalendarToken(ana)) ?? '')
-  expect([personal ?? '', await getPublicCalendar(visitor)].flatMap(entriesOf).map(warningsIn)).toEqual([1, 0])
+  const personal = await getPersonalCalendarFeed((await getCalendarToken(ana)) ?? '')
+  expect([personal ?? '', await getPublicCalendar()].flatMap(entriesOf).map(warningsIn)).toEqual([1, 0])
 })
 
 it('leads no guest with a seat to a page that doesn’t know them', async () => {

@@ -14,8 +14,7 @@ async function notesOf(daysAgo: number, markdown: string, write = publishNotes) 
 }
 
 const texts = (actions: { text: string }[]) => actions.map(({ text }) => text)
-const boardIn = async (days: number) =>
-  texts(await getActionsForBoard(visitor, { startsAt: fromNow(days * day).toISOString() }))
+const boardIn = async (days: number) => texts(await getActionsForBoard({ startsAt: fromNow(days * day).toISOString() }))
 const stored = (eventId: string) => db().notes.findUniqueOrThrow({ where: { eventId } })
 
 it('brings back the open actions of a year, and those of drafts only for organizers', async () => {

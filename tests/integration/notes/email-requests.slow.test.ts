@@ -13,7 +13,6 @@ import {
 import { findActiveSubscriptionId, optOutOfEmails } from '#domains/people/subscriptions/store'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import { getOwnData } from '#domains/privacy/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/integration/support/change-address'
@@ -54,7 +53,7 @@ async function anEventToAskAbout(...seated: Awaited<ReturnType<typeof aMember>>[
 it('has no effect before it is confirmed, not even when the link is opened', async () => {
   const event = await anEventToAskAbout()
   const token = await event.ask(gus, true)
-  expect(await getNotesRequestPageData(visitor, token)).toMatchObject({ email: gus, subscribe: true, confirmed: false })
+  expect(await getNotesRequestPageData(token)).toMatchObject({ email: gus, subscribe: true, confirmed: false })
   await event.publish()
   expect([await sent(), await db().subscription.count()]).toEqual([[], 0])
 })
@@ -197,8 +196,8 @@ it('follows a member to a new address, is in their download, and is deleted with
 it('never names an event as its own next date', async () => {
   const at = (days: number) => ({ startsAt: fromNow(days * day), endsAt: fromNow(days * day + hour) })
   const early = await anEvent(at(1))
-  expect(await getNextEventSlugAndTime(visitor, early.id)).toBeNull()
+  expect(await getNextEventSlugAndTime(early.id)).toBeNull()
   await anEvent({ ...at(2), status: 'draft' })
   const next = await anEvent(at(3))
-  expect(await getNextEventSlugAndTime(visitor, early.id)).toMatchObject({ slug: next.slug })
+  expect(await getNextEventSlugAndTime(early.id)).toMatchObject({ slug: next.slug })
 })

@@ -16,7 +16,7 @@ const notes = (eventId: string, status: 'draft' | 'published') =>
   })
 
 const dayOf = ({ startsAt, timeZone }: Event) => formatDate(startsAt, timeZone)
-const feedIds = async () => (await getFeed(visitor)).items.map(({ id }) => id).sort()
+const feedIds = async () => (await getFeed()).items.map(({ id }) => id).sort()
 
 it('has public events and published notes, the latest change first', async () => {
   const [next, other, draft] = [
@@ -27,7 +27,7 @@ it('has public events and published notes, the latest change first', async () =>
   await notes(next.id, 'published')
   await notes(other.id, 'draft')
   await notes(draft.id, 'published')
-  const feed = await getFeed(visitor)
+  const feed = await getFeed()
   expect(feed.items.map(({ title }) => title)).toEqual([
     'Notes: Next',
     `Canceled: Off · ${dayOf(other)}`,
@@ -48,7 +48,7 @@ it('names the day of each event, and orders those that changed together by their
     await anEvent({ title: 'Tea', startsAt, endsAt, timeZone: 'America/Los_Angeles', updatedAt })
   }
 
-  expect((await getFeed(visitor)).items.map(({ title }) => title)).toEqual(
+  expect((await getFeed()).items.map(({ title }) => title)).toEqual(
     ['January', 'February', 'March', 'April', 'May', 'June'].map((month) => `Tea · ${month} 10, 2024`),
   )
 })
@@ -71,7 +71,7 @@ it('gives new notes a valid id, and changes no id when notes are edited and publ
 
 it('never has the link to join', async () => {
   for (const mode of ['online', 'hybrid']) await anEvent({ mode, place: 'Elm Street 4' })
-  const feed = await getFeed(visitor)
+  const feed = await getFeed()
   expect(feed.items).toHaveLength(2)
   for (const text of [toAtom(feed, 'https://example.org/'), toJsonFeed(feed, 'https://example.org/')])
     expect(text).not.toContain('https://example.org/room')

@@ -4,7 +4,6 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { getLatestMeetings, getPastMeetingsPage } from '#domains/notes/queries-list'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { asText, exported } from '#tests/integration/support/community'
 import { notesOn } from '#tests/integration/support/mentions'
@@ -19,7 +18,7 @@ function withoutNotesOn(date: string, change: object = {}) {
 }
 
 async function shownPage(page: number): Promise<string> {
-  const { meetings } = await getPastMeetingsPage(visitor, page)
+  const { meetings } = await getPastMeetingsPage(page)
   return renderToStaticMarkup(createElement(NotesList, { meetings, isFirstPage: page === 1 }))
 }
 
@@ -75,7 +74,7 @@ it.each([
   await db().topic.create({ data: { boardId, id: randomUUID(), authorId, position: 1, proposedAt: at, ...said } })
 
   expect(wordsOf(await shownPage(1)).at(-1)).toBe('Logs')
-  expect(JSON.stringify(await getLatestMeetings(visitor))).not.toContain('Rude')
+  expect(JSON.stringify(await getLatestMeetings())).not.toContain('Rude')
 })
 
 it('gives the latest four events a card with a cover if none has notes', async () => {
@@ -109,27 +108,27 @@ it('quotes the latest notes on the first page after pages of events without, and
   for (const year of [1950, 1951, 1952, 1953]) await notesOn(`${year}-01-01`, raft)
   for (let year = 1960; year < 2022; year++) await withoutNotesOn(`${year}-01-01`)
 
-  const pages = await Promise.all([1, 2, 3].map((page) => getPastMeetingsPage(visitor, page)))
+  const pages = await Promise.all([1, 2, 3].map((page) => getPastMeetingsPage(page)))
   const listed = pages.flatMap(({ meetings }) => meetings)
   expect(pages.map(({ meetings }) => meetings.length)).toEqual([30, 30, 6])
   expect(pages.map(({ hasOlder }) => hasOlder)).toEqual([true, true, false])
   expect(new Set(listed.map(({ id }) => id)).size).toBe(66)
   expect(listed.filter(({ details }) => details).map(({ year }) => year)).toEqual(['1953', '1952', '1951'])
   expect((await shownPage(1)).match(/Keep a log/g)).toHaveLength(3)
-  expect((await getLatestMeetings(visitor)).map(({ year }) => year)).toEqual(['2021', '2020', '2019', '1953'])
+  expect((await getLatestMeetings()).map(({ year }) => year)).toEqual(['2021', '2020', '2019', '1953'])
 })
 
 it('has pages of thirty, with two queries for each', async () => {
   for (let year = 2024; year > 1990; year--) await notesOn(`${year}-01-01`, year % 2 ? raft : 'Only words.')
 
-  const [first, second] = [await getPastMeetingsPage(visitor, 1), await getPastMeetingsPage(visitor, 2)]
+  const [first, second] = [await getPastMeetingsPage(1), await getPastMeetingsPage(2)]
   expect([first.meetings.length, first.hasOlder, second.meetings.length, second.hasOlder]).toEqual([30, true, 4, false])
   expect(wordsOf(await shownPage(2)).slice(0, 4)).toEqual(['1994', 'Chat of 1994-01-01', 'Jan 1', 'Only words.'])
-  expect(await statementsOf(() => getPastMeetingsPage(visitor, 1))).toBe(2)
+  expect(await statementsOf(() => getPastMeetingsPage(1))).toBe(2)
 })
 
 it('gives other pages the latest notes and the events held since, or else the last few events', async () => {
-  const latest = async () => (await getLatestMeetings(visitor)).map(({ slug }) => slug)
+  const latest = async () => (await getLatestMeetings()).map(({ slug }) => slug)
   await notesOn('2024-01-01', raft)
   await notesOn('2024-02-01', raft)
   await withoutNotesOn('2024-03-01', { status: 'cancelled' })
@@ -157,5 +156,5 @@ it('shows no upcoming event among the past ones of home and Events, even if it h
   const postponed = await notesOn('2024-05-01', raft)
   await db().event.update({ where: { id: postponed.id }, data: { startsAt: fromNow(day), endsAt: fromNow(2 * day) } })
 
-  expect(await getLatestMeetings(visitor)).toMatchObject([{ slug: '2024-04-01' }])
+  expect(await getLatestMeetings()).toMatchObject([{ slug: '2024-04-01' }])
 })

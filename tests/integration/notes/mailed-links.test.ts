@@ -5,7 +5,6 @@ import { upsertManyNotes } from '#domains/notes/editing/commands-with-history'
 import { notesMailBlocks } from '#domains/notes/emails/mail-requested-notes'
 import { readEventWithNotes } from '#domains/notes/store'
 import { getWikiLinkPath } from '#domains/resources/mentions/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { asPrismaJson } from '#lib/db/json'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -42,7 +41,7 @@ it('links an invitation to what the event’s page links to, after something els
   const event = await anEvent({ title: 'Clocks again', summary, summaryTree: asPrismaJson(tree) })
   await aChat(1, '## Raft')
   const { searchParams } = lastTimeIn(await announcementMail(event, null, []))
-  const path = await getWikiLinkPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
+  const path = await getWikiLinkPath(searchParams.get('to') ?? '', searchParams.get('event') ?? '')
   expect(path).toBe(`/notes/${earlier.slug}`)
 })
 

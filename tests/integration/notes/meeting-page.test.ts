@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { getNeighborMeetings } from '#domains/notes/queries-neighbors'
 import { addLinksToLibraryEntries } from '#domains/notes/topics/queries-library-links'
 import { getOtherDiscussions } from '#domains/notes/topics/queries-other-discussions'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
@@ -16,7 +15,7 @@ const hideEvent = ({ id }: { id: string }) => db().event.update({ where: { id },
 describe('what other meetings said', () => {
   async function inApril(markdown: string) {
     const { id } = await notesOn('2026-04-09', markdown)
-    return () => getOtherDiscussions(visitor, { id, day: '2026-04-09' }, treeOf(markdown))
+    return () => getOtherDiscussions({ id, day: '2026-04-09' }, treeOf(markdown))
   }
 
   it('is the nearest discussion on each side, with its first takeaway', async () => {
@@ -72,7 +71,7 @@ it('leads from a meeting to the nearest ones with public notes, also to one that
 
   const inOrder = [first, ...[april, parallel].sort((one, other) => (one.id < other.id ? 1 : -1))]
   for (const [at, { id }] of inOrder.entries()) {
-    const { previous, next } = await getNeighborMeetings(visitor, id)
+    const { previous, next } = await getNeighborMeetings(id)
     expect([previous?.slug, next?.slug]).toEqual([inOrder[at - 1]?.slug, inOrder[at + 1]?.slug])
   }
 })
@@ -82,7 +81,7 @@ it('keeps a link to a resource as it was written, and adds one to its entry', as
   await aPaper('Tail', url)
 
   const tree = treeOf(`[This](${url}#end), [that](https://example.org/other) and [ours](/resources/item/tail)`)
-  const links = linksIn(await addLinksToLibraryEntries(visitor, tree))
+  const links = linksIn(await addLinksToLibraryEntries(tree))
 
   expect(links.map(({ properties }) => [properties.href, properties.ariaLabel])).toEqual([
     [`${url}#end`, undefined],

@@ -3,7 +3,7 @@ import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/no
 import { draftNotesFromBoard } from '#domains/notes/editing/commands-draft-from-board'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { getPastMeetingsPage } from '#domains/notes/queries-list'
-import { type Actor, visitor } from '#lib/auth/actor'
+import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aMember, run } from '#tests/integration/support/board'
@@ -142,8 +142,8 @@ it('refuses a save based on an outdated revision', async () => {
 })
 
 /** The meetings of which the list shows anything from their notes. */
-async function listedNotes(actor: Actor): Promise<unknown[]> {
-  const { meetings } = await getPastMeetingsPage(actor, 1)
+async function listedNotes(): Promise<unknown[]> {
+  const { meetings } = await getPastMeetingsPage(1)
   return meetings.filter(
     ({ hasNotes, topics, excerpt, details }) => hasNotes || topics.length > 0 || excerpt || details,
   )
@@ -154,14 +154,13 @@ it("shows a draft only to organizers and the event's moderators", async () => {
   await draftNotesFromBoard(eventId)
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
-    expect(await listedNotes(actor)).toEqual([])
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ ok: false })
   }
   for (const actor of [organizer, moderator]) {
     expect(await getNotes(actor, slug)).toMatchObject({ status: 'draft', mayEdit: true })
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
   }
-  expect(await listedNotes(organizer), 'lists hold what is published').toEqual([])
+  expect(await listedNotes(), 'lists hold what is published').toEqual([])
 })
 
 it('lets organizers publish and unpublish', async () => {
@@ -169,7 +168,7 @@ it('lets organizers publish and unpublish', async () => {
   await draftNotesFromBoard(eventId)
   expect(await publishNotes(organizer, eventId, { markdown: '## Clocks', revision: 0 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toMatchObject({ status: 'published', mayEdit: false })
-  expect(await getPastMeetingsPage(visitor, 1)).toMatchObject({
+  expect(await getPastMeetingsPage(1)).toMatchObject({
     meetings: [{ slug, topics: [{ title: 'Clocks' }] }],
     hasOlder: false,
   })
@@ -201,7 +200,7 @@ it('hides the notes of a draft event from everyone else', async () => {
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await getNotes(visitor, slug)).toBeNull()
-  expect(await listedNotes(visitor)).toEqual([])
+  expect(await listedNotes()).toEqual([])
 })
 
 it('lets moderators write, but only organizers publish or change published notes', async () => {

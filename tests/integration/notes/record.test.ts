@@ -105,7 +105,7 @@ async function everythingOf({
   accepted(await run(olga.claim, next, { type: 'carry-in', fromBoardId: eventId, fromTopicId: left }))
   const found: Record<string, unknown> = {
     notes: await getNotes(visitor, slug),
-    feed: await getFeed(visitor),
+    feed: await getFeed(),
     emails: await db().localMail.findMany(),
     waiting,
     carried: accepted(await getEarlierTopics(olga.claim, next)).carried,

@@ -200,15 +200,15 @@ it('takes a rating and a subscription from the buttons behind its link', async (
     hasRating: false,
     subscribed: false,
   })
-  expect(await getEventRatings(visitor, event.id)).toBeNull()
+  expect(await getEventRatings(event.id)).toBeNull()
   for (const value of [2, 4]) valued(await submitFeedback(ana, { action: 'rate', value }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ hasRating: true, subscribed: true })
   expect(await getFeedbackPageData(await signedIn('ana'), ana)).toMatchObject({ rating: 4 })
-  expect(await getEventRatings(visitor, event.id)).toEqual({ count: 1, values: null })
+  expect(await getEventRatings(event.id)).toEqual({ count: 1, values: null })
   for (const name of ['bo', 'cy']) valued(await submitFeedback(await tokenOf(name), { action: 'rate', value: 5 }))
-  expect(await getEventRatings(visitor, event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })
+  expect(await getEventRatings(event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })
   const forged = ana.replace(/^[^.]+/, newId())
   expect(codeOf(await submitFeedback(forged, { action: 'rate', value: 1 }))).toBe('bad-link')
   expect(await getFeedbackPageData(visitor, forged)).toBeNull()
@@ -293,5 +293,5 @@ it('counts a guest’s rating once, and keeps that of a colleague whose browser 
   valued(
     await submitFeedback(link, { action: 'rate', value: 2 }, guestSetCookieHeaderOf(event.id, colleague).split(';')[0]),
   )
-  expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 2 })
+  expect(await getEventRatings(event.id)).toMatchObject({ count: 2 })
 })

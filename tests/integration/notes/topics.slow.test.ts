@@ -13,7 +13,7 @@ import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/ment
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const url = 'https://example.org/tail'
-const topicAt = (eventSlug: string, slug: string) => getTopic(visitor, { eventSlug, slug })
+const topicAt = (eventSlug: string, slug: string) => getTopic({ eventSlug, slug })
 const unpublish = ({ id }: { id: string }) => db().notes.update({ where: { eventId: id }, data: { status: 'draft' } })
 
 describe('the page of a topic', () => {
@@ -96,7 +96,7 @@ describe('the page of a topic', () => {
     await aPage('By address', `[April](/notes/${slug})`)
     await aPage('By name', `[[${slug}]]`)
     await db().event.update({ where: { id }, data: { slug: 'april', formerSlugs: { create: { slug } } } })
-    const notes = await getNotesWithResolvedLinks(visitor, (await getNotes(visitor, 'april')) ?? expect.unreachable())
+    const notes = await getNotesWithResolvedLinks((await getNotes(visitor, 'april')) ?? expect.unreachable())
     const titles = [await topicAt('april', 'raft'), notes].map((page) =>
       page?.backlinks.items.map(({ title }) => title).sort(),
     )
@@ -110,8 +110,8 @@ describe('the page of notes', () => {
     await db().entry.update({ where: { id: draft.id }, data: { status: 'draft' } })
     const links = `${url}/#p99, [[Tail]], [[Clocks#Drift]], [a](/resources/secret), https://example.org/other`
     const { slug } = await notesOn('2026-04-09', links)
-    const { tree } = await getNotesWithResolvedLinks(visitor, (await getNotes(visitor, slug)) ?? expect.unreachable())
-    const known = await getLinkedLibraryItems(await aMember('Olga', 'organizer'), tree)
+    const { tree } = await getNotesWithResolvedLinks((await getNotes(visitor, slug)) ?? expect.unreachable())
+    const known = await getLinkedLibraryItems(tree)
     expect(Object.fromEntries([...known].map(([href, { title }]) => [href, title]))).toEqual({
       [`${url}/#p99`]: 'Tail',
       '/resources/item/tail': 'Tail',
@@ -123,7 +123,7 @@ describe('the page of notes', () => {
     const [{ id }] = [await notesOn('2026-04-09', '## Raft'), await notesOn('2026-03-12', '## Paxos')]
     const photos = ['First', 'Second'].map((alt) => ({ url: `/pictures/${newId()}`, alt, width: 4, height: 3 }))
     await db().notes.update({ where: { eventId: id }, data: { photos } })
-    expect((await getPastMeetingsPage(visitor, 1)).meetings).toMatchObject([
+    expect((await getPastMeetingsPage(1)).meetings).toMatchObject([
       { details: { photo: photos[0] }, covered: { title: 'Chat of 2026-04-09' } },
       { details: { photo: null }, covered: { title: 'Chat of 2026-03-12', cover: null } },
     ])
@@ -131,7 +131,7 @@ describe('the page of notes', () => {
 
   async function headings(olga: Actor, slug: string) {
     const notes = await getNotes(olga, slug)
-    const { tree } = await getNotesWithResolvedLinks(olga, notes ?? expect.unreachable())
+    const { tree } = await getNotesWithResolvedLinks(notes ?? expect.unreachable())
     return tree.children.flatMap((node) =>
       node.type === 'element' ? [[node.properties.id, ...linksIn(node).map(({ properties }) => properties.href)]] : [],
     )
@@ -156,34 +156,33 @@ describe('the API', () => {
     await aPaper('Tail', url)
     const markdown = `## Latency\n\n### Takeaways\n\n- Hedge\n\n### Links\n\n- [Paper](${url})`
     const event = await notesOn('2026-04-09', markdown)
-    const { topics } = await listTopicsForApi(visitor, 1)
+    const { topics } = await listTopicsForApi(1)
     const id = topics[0]?.id ?? ''
     expect(topics).toMatchObject([{ title: 'Latency', url: '/notes/2026-04-09/latency', date: '2026-04-09' }])
-    expect(await listNotesForApi(visitor, 1)).toMatchObject({ notes: [{ topics: [{ id }] }] })
-    expect(valued(await getNotesForApi(visitor, event.slug))).toMatchObject({ markdown })
-    expect(valued(await getTopicForApi(visitor, id))).toMatchObject({
+    expect(await listNotesForApi(1)).toMatchObject({ notes: [{ topics: [{ id }] }] })
+    expect(valued(await getNotesForApi(event.slug))).toMatchObject({ markdown })
+    expect(valued(await getTopicForApi(id))).toMatchObject({
       takeaways: ['Hedge'],
       links: [{ label: 'Paper', url }],
       library: [{ url: '/resources/item/tail' }],
     })
 
     await unpublish(event)
-    const olga = await aMember('Olga', 'organizer')
-    expect([await listTopicsForApi(olga, 1), await listNotesForApi(olga, 1)]).toEqual([{ topics: [] }, { notes: [] }])
-    expect(codeOf(await getNotesForApi(olga, event.slug))).toBe('no-notes')
-    expect(codeOf(await getTopicForApi(olga, id))).toBe('no-such-topic')
+    expect([await listTopicsForApi(1), await listNotesForApi(1)]).toEqual([{ topics: [] }, { notes: [] }])
+    expect(codeOf(await getNotesForApi(event.slug))).toBe('no-notes')
+    expect(codeOf(await getTopicForApi(id))).toBe('no-such-topic')
     expect(await topicAt(event.slug, 'latency')).toBeNull()
   })
 
   it('gives topics in pages', async () => {
     await notesOn('2026-04-09', Array.from({ length: 201 }, (_, at) => `## T${at}`).join('\n\n'))
-    expect((await listTopicsForApi(visitor, 1)).next).toBe(2)
-    expect(await listTopicsForApi(visitor, 2)).toEqual({ topics: [expect.objectContaining({ title: 'T200' })] })
+    expect((await listTopicsForApi(1)).next).toBe(2)
+    expect(await listTopicsForApi(2)).toEqual({ topics: [expect.objectContaining({ title: 'T200' })] })
   })
 
   it('leaves out comments that an earlier release hid', async () => {
     const event = await notesOn('2026-04-09', 'Said.')
     await db().notes.updateMany({ data: { markdown: 'Said.<!-- by Ben -->' } })
-    expect(valued(await getNotesForApi(visitor, event.slug)).markdown).toBe('Said.')
+    expect(valued(await getNotesForApi(event.slug)).markdown).toBe('Said.')
   })
 })

@@ -33,7 +33,7 @@ async function publish(organizer: Actor, eventId: string): Promise<void> {
 it('offers the topics that an earlier board left over, but none that are hidden, dropped or of a draft', async () => {
   const { eventId } = await aClosedMeeting()
   const next = await held('2026-02-01')
-  const waiting = async () => (await getCarryOversAndLastHighlights(visitor, next.id)).waiting
+  const waiting = async () => (await getCarryOversAndLastHighlights(next.id)).waiting
   expect(await waiting()).toEqual([{ id: expect.any(String), title: 'Left over' }])
   for (const column of ['hidden', 'dropped']) {
     await db().topic.updateMany({ data: { [column]: true } })
@@ -51,8 +51,8 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   const photo = { url: `/pictures/${newId()}`, alt: 'Us', width: 4, height: 3 }
   await db().notes.updateMany({ data: { photos: [photo] } })
   const shown = async () => [
-    (await getCarryOversAndLastHighlights(olga, next.id)).lastTime,
-    (await getLatestMeetings(olga)).find(({ details, topics }) => details || topics.length > 0) ?? null,
+    (await getCarryOversAndLastHighlights(next.id)).lastTime,
+    (await getLatestMeetings()).find(({ details, topics }) => details || topics.length > 0) ?? null,
   ]
   expect(await shown()).toEqual([null, null])
   await publish(olga, last.id)
@@ -64,7 +64,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
     highlights,
     { details: { photo }, topics: [{ title: 'Clocks' }, { title: 'Queues' }] },
   ])
-  expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
+  expect(await statementsOf(() => getCarryOversAndLastHighlights(next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
   expect(await shown()).toEqual([null, null])
   await db().event.update({ where: { id: last.id }, data: { status: 'published' } })
@@ -75,7 +75,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
 it('shows a corrected takeaway at once', async () => {
   const olga = await aMember('Olga', 'organizer')
   const [last, next] = [await held('2024-01-01'), await anEvent()]
-  const shown = async () => (await getCarryOversAndLastHighlights(visitor, next.id)).lastTime?.takeaways
+  const shown = async () => (await getCarryOversAndLastHighlights(next.id)).lastTime?.takeaways
   await write(olga, last.id, ['Zoë says "add jitter" 🎲'])
   await publish(olga, last.id)
   expect(await shown()).toEqual([{ text: 'Zoë says "add jitter" 🎲', topic: 'Clocks' }])
@@ -96,7 +96,7 @@ it('takes as last time the latest event that was held, and prefers the same seri
   await held('2024-03-01', { status: 'cancelled' })
   await anEvent()
   const later = await held('2099-01-01')
-  const lastTime = async () => (await getCarryOversAndLastHighlights(visitor, later.id)).lastTime?.slug
+  const lastTime = async () => (await getCarryOversAndLastHighlights(later.id)).lastTime?.slug
   expect(await lastTime()).toBe(february.slug)
   await held('2024-04-01')
   expect(await lastTime(), 'it has no notes').toBeUndefined()

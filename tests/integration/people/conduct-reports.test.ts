@@ -17,19 +17,19 @@ const what = 'Somebody shouted at somebody.'
 
 it('saves a report without its author, and emails organizers nothing of its text', async () => {
   const [olga, ole, ana] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer'), await aMember('Ana')]
-  valued(await submitConductReport(ana, reportBody.parse({ what, place: '', contact: '' })))
+  valued(await submitConductReport(reportBody.parse({ what, place: '', contact: '' })))
   expect(JSON.stringify(await db().report.findMany())).not.toMatch(new RegExp(`${ana.id}|ana@`))
   expect(await queued()).toEqual([`report-filed ${ole.email}`, `report-filed ${olga.email}`])
   await deliver()
   const [mail] = await mailbox(olga.email)
   expect(mail?.text).toContain('/organize/reports')
   expect(mail?.text).not.toContain('shouted')
-  expect(await countReportReaders(visitor)).toBe(2)
+  expect(await countReportReaders()).toBe(2)
 })
 
 it('sends each organizer three emails an hour, then one delayed email about the rest', async () => {
   const olga = await aMember('Olga', 'organizer')
-  await Promise.all(Array.from({ length: 8 }, () => submitConductReport(visitor, { what })))
+  await Promise.all(Array.from({ length: 8 }, () => submitConductReport({ what })))
   expect(await queued()).toHaveLength(4)
   expect(valued(await getReports(olga)).reports).toHaveLength(8)
   const due = await db().$queryRaw<{ late: boolean; mailId: string }[]>`
@@ -47,7 +47,7 @@ it('sends each organizer three emails an hour, then one delayed email about the 
 
 it('sends no delayed email if all reports are closed by then', async () => {
   const olga = await aMember('Olga', 'organizer')
-  valued(await submitConductReport(visitor, { what }))
+  valued(await submitConductReport({ what }))
   await db().report.updateMany({ data: { closedAt: new Date() } })
   await deliver()
   expect(await mailbox(olga.email)).toEqual([])
@@ -70,7 +70,7 @@ it('lists all reports, in pages', async () => {
 
 it('is for organizers only, and refuses a note on an older revision', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
-  valued(await submitConductReport(visitor, { what, contact: 'bo@example.org' }))
+  valued(await submitConductReport({ what, contact: 'bo@example.org' }))
   const [report] = valued(await getReports(olga)).reports
   const answer = { id: report?.id ?? '', revision: 0, note: 'Spoke to both.', state: 'closed' } as const
   for (const other of [visitor, ana]) {
@@ -94,7 +94,7 @@ it('is for organizers only, and refuses a note on an older revision', async () =
 
 it('lists open reports first', async () => {
   const olga = await aMember('Olga', 'organizer')
-  for (const one of ['first', 'second']) valued(await submitConductReport(visitor, { what: one }))
+  for (const one of ['first', 'second']) valued(await submitConductReport({ what: one }))
   const [second] = valued(await getReports(olga)).reports
   valued(await saveReportNoteAndStatus(olga, { id: second?.id ?? '', revision: 0, note: '', state: 'closed' }))
   expect(valued(await getReports(olga)).reports.map((report) => report.what)).toEqual(['first', 'second'])

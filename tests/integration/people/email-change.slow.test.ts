@@ -41,16 +41,16 @@ it.each(['the old one first', 'the new one first'])('changes once both addresses
   const other = await transaction((tx) => createSession(tx, ana.id, 'a phone', new Date()))
   const { from, to } = await asks(ana)
   const [first, last] = order.startsWith('the old') ? [from, to] : [to, from]
-  for (let look = 0; look < 2; look++) await getAddressChangePageData(visitor, first)
+  for (let look = 0; look < 2; look++) await getAddressChangePageData(first)
   valued(await yes(first))
   expect(await addressOf(ana)).toBe(old)
-  expect(await getAddressChangePageData(visitor, first)).toMatchObject({ state: 'waiting' })
+  expect(await getAddressChangePageData(first)).toMatchObject({ state: 'waiting' })
   valued(await yes(last))
   expect(await addressOf(ana)).toBe(next)
   expect(await db().session.findMany({ select: { id: true } })).toEqual([{ id: ana.sessionId }])
   expect(await db().session.count({ where: { id: other } })).toBe(0)
   expect(await getPendingAddressChange(ana)).toBeNull()
-  for (const link of [from, to]) expect(await getAddressChangePageData(visitor, link)).toMatchObject({ state: 'done' })
+  for (const link of [from, to]) expect(await getAddressChangePageData(link)).toMatchObject({ state: 'done' })
   await deliver()
   const [notice] = await mailbox(old)
   expect(notice?.subject).toMatch(/has changed/)
@@ -62,7 +62,7 @@ it('does not tell the old address to the new one', async () => {
   const { to } = await asks(await aMember('Ana'))
   const [mail] = await mailbox(next)
   expect(wordsOf(mail)).not.toMatch(/ana@example|Ana/)
-  expect(await getAddressChangePageData(visitor, to)).toEqual({
+  expect(await getAddressChangePageData(to)).toEqual({
     side: 'new',
     oldIsGone: false,
     state: 'open',
@@ -102,7 +102,7 @@ it('ends if it is canceled, requested again, or expires', async () => {
   expect(codeOf(await yes(second.to))).toBe('address-change-ended')
   await db().addressChange.updateMany({ data: { expiresAt: fromNow(-1000) } })
   expect(codeOf(await yes(third.from))).toBe('address-change-ended')
-  expect(await getAddressChangePageData(visitor, third.from)).toMatchObject({ state: 'ended' })
+  expect(await getAddressChangePageData(third.from)).toMatchObject({ state: 'ended' })
   expect(await addressOf(ana)).toBe(old)
 })
 
@@ -113,8 +113,8 @@ it('tells only its owner that an address has an account', async () => {
   expect(await queued()).toEqual([`address-from ${old}`, `address-to ${next}`])
   valued(await yes(from))
   expect(await getPendingAddressChange(ana)).toMatchObject({ newEmail: next, oldAgreed: true, newAgreed: false })
-  expect(await getAddressChangePageData(visitor, from)).toMatchObject({ state: 'waiting' })
-  expect(await getAddressChangePageData(visitor, to)).toMatchObject({ state: 'taken' })
+  expect(await getAddressChangePageData(from)).toMatchObject({ state: 'waiting' })
+  expect(await getAddressChangePageData(to)).toMatchObject({ state: 'taken' })
   expect(codeOf(await yes(to))).toBe('address-taken')
   expect(await addressOf(ana)).toBe(old)
 })

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { requestSignIn, signInByCode, signInByLink } from '#domains/people/commands'
 import { ensureFirstOrganizer, makeOrganizer } from '#domains/people/manage/commands-make-organizer'
 import { getPersonBySignInLink } from '#domains/people/queries'
-import { visitor } from '#lib/auth/actor'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
@@ -60,7 +59,7 @@ it('lets a link of the command line work once, for ten minutes, until a newer on
   const old = await link()
   const used = await link()
   expect(codeOf(await follow(old))).toBe('sign-in-ended')
-  for (let look = 0; look < 2; look++) expect(await getPersonBySignInLink(visitor, used)).toMatchObject({ email: ana })
+  for (let look = 0; look < 2; look++) expect(await getPersonBySignInLink(used)).toMatchObject({ email: ana })
   valued(await follow(used))
   expect(codeOf(await follow(used))).toBe('sign-in-ended')
 

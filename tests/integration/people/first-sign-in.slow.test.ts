@@ -5,7 +5,6 @@ import { POST as linkRoute } from '#app/api/sign-in/link/route'
 import { enqueueMail } from '#domains/mail/outbox'
 import { requestSignIn } from '#domains/people/commands'
 import { getPersonBySignInLink } from '#domains/people/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { readDraft } from '#lib/http/form-drafts'
@@ -86,7 +85,7 @@ it.each(withoutName)('leads %s from the code to the link’s page, which works o
   const { request, code, token } = await askForEmail()
 
   expect(await sendForm(codeRoute, { request, code })).toEqual({ path: `/sign-in/link/${token}` })
-  expect(await getPersonBySignInLink(visitor, token)).toEqual({ email, name: null })
+  expect(await getPersonBySignInLink(token)).toEqual({ email, name: null })
   expect(await sendForm(linkRoute, { token, name: ' ' })).toMatchObject({ error: 'name-needed' })
   expect(await db().session.count()).toBe(0)
 
@@ -101,7 +100,7 @@ it.each(withName)('doesn’t ask %s for a name', async (_who, prepare) => {
   await prepare()
   const { request, code, token } = await askForEmail()
 
-  expect(await getPersonBySignInLink(visitor, token)).toEqual({ email, name: 'Ana Lim' })
+  expect(await getPersonBySignInLink(token)).toEqual({ email, name: 'Ana Lim' })
   expect(await sendForm(codeRoute, { request, code })).toEqual({ path: '/events' })
   expect(await db().person.findUnique({ where: { email } })).toMatchObject({ name: 'Ana Lim' })
 })

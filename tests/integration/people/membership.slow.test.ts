@@ -195,7 +195,7 @@ describe('a stranger', () => {
 
     expect(codeOf(await signInByCode(attempt, 'a browser', 'a test'))).toBe('not-a-member')
     expect(await lastMailTo(stranger)).toBeUndefined()
-    expect(await getSignInRequest(visitor, requestId, 'a browser')).toEqual({ email: stranger })
+    expect(await getSignInRequest(requestId, 'a browser')).toEqual({ email: stranger })
     await expectNoTraceOf(stranger)
   })
 
@@ -285,12 +285,12 @@ it('ends a blocked person’s links to events', async () => {
     [await getRsvpLinkPageData(visitor, rsvp), await getInvitation(visitor, invitation)].map(codeOf)
   await closeSite()
   expect(await open()).toEqual(['ok', 'ok'])
-  expect(await getUndoSeriesPageData(visitor, undo)).not.toBeNull()
+  expect(await getUndoSeriesPageData(undo)).not.toBeNull()
 
   valued(await blockPerson(olga, ana.id))
 
   expect(await open()).toEqual(['not-a-member', 'bad-link'])
-  expect(await getUndoSeriesPageData(visitor, undo)).toBeNull()
+  expect(await getUndoSeriesPageData(undo)).toBeNull()
 })
 
 it('takes only a member’s own address in a form, and refuses a member’s like a stranger’s', async () => {

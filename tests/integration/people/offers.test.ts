@@ -63,14 +63,14 @@ it('emails organizers once it is confirmed, and tells them only its kind', async
   valued(await submitOffer(visitor, offer()))
   await deliver()
   const link = linkIn((await mailbox('ana@example.org'))[0])
-  expect(await getOfferConfirmationPageData(visitor, link)).toMatchObject({
+  expect(await getOfferConfirmationPageData(link)).toMatchObject({
     name: 'Mallory',
     email: 'ana@example.org',
     done: false,
   })
   await Promise.all([1, 2, 3].map(() => confirmOffer(link)))
   await deliver()
-  expect(await getOfferConfirmationPageData(visitor, link)).toMatchObject({ done: true })
+  expect(await getOfferConfirmationPageData(link)).toMatchObject({ done: true })
   const mails = await mailbox('olga@example.org')
   expect(mails.map(({ subject }) => subject)).toEqual(['Someone offered to speak'])
   for (const word of ['Mallory', 'Spam me', 'evil.example', 'ana@']) expect(JSON.stringify(mails)).not.toContain(word)
@@ -85,7 +85,7 @@ it('refuses a wrong or expired link, and that of a removed person', async () => 
   const old = makeToken(row.id, fromNow(-1000), offerTokenScope(row))
   for (const wrong of ['', 'x', `${link.slice(0, -12)}AAAAAAAAAAAA`, link.replace(/^[^.]*/, newId()), old]) {
     expect(codeOf(await confirmOffer(wrong))).toBe('bad-link')
-    expect(await getOfferConfirmationPageData(visitor, wrong)).toBeNull()
+    expect(await getOfferConfirmationPageData(wrong)).toBeNull()
   }
   await aPerson('Ana', { removedAt: new Date() })
   expect(codeOf(await confirmOffer(link))).toBe('removed')

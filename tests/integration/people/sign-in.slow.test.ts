@@ -40,11 +40,10 @@ it('signs in by the code in the browser that asked, and returns to the page befo
 it('signs in by the link once, in any browser; opening it does nothing', async () => {
   await aPerson('Ana')
   const { token } = await asks()
-  for (let look = 0; look < 3; look++)
-    expect(await getPersonBySignInLink(visitor, token)).toEqual({ email: ana, name: 'Ana' })
+  for (let look = 0; look < 3; look++) expect(await getPersonBySignInLink(token)).toEqual({ email: ana, name: 'Ana' })
   valued(await byLink(token))
   expect(codeOf(await byLink(token))).toBe('sign-in-ended')
-  expect(await getPersonBySignInLink(visitor, token)).toBeNull()
+  expect(await getPersonBySignInLink(token)).toBeNull()
   expect(await db().session.count()).toBe(1)
 })
 
@@ -74,8 +73,8 @@ it('refuses the code in another browser, without counting it as wrong', async ()
   await aPerson('Ana')
   const { requestId, code } = await asks()
   expect(codeOf(await byCode(requestId, code, 'the phone'))).toBe('sign-in-ended')
-  expect(await getSignInRequest(visitor, requestId, 'the phone')).toBeNull()
-  expect(await getSignInRequest(visitor, requestId, laptop)).toEqual({ email: ana })
+  expect(await getSignInRequest(requestId, 'the phone')).toBeNull()
+  expect(await getSignInRequest(requestId, laptop)).toEqual({ email: ana })
   valued(await byCode(requestId, code))
 })
 
@@ -142,7 +141,7 @@ it('refuses codes that were never sent: more requests past the limit allow no mo
   const { signInCodeFor: codeFor } = await import('#lib/auth/sign-in-code')
   for (const [round, { requestId }] of asked.entries()) {
     const browser = `browser ${round}`
-    expect(await getSignInRequest(visitor, requestId, browser)).toEqual({ email: ana })
+    expect(await getSignInRequest(requestId, browser)).toEqual({ email: ana })
     const expected = sent.has(JSON.stringify({ requestId })) ? 'ok' : 'wrong-code'
     expect(codeOf(await byCode(requestId, codeFor(requestId), browser))).toBe(expected)
   }

@@ -45,7 +45,7 @@ async function aLink(email = ana): Promise<string> {
 async function aSubscriber(email = ana): Promise<string> {
   const link = await aLink(email)
   valued(await applySubscriptionLinkAction(link, 'confirm'))
-  return (await getSubscribePageData(visitor, link))?.unsubscribe ?? ''
+  return (await getSubscribePageData(link))?.unsubscribe ?? ''
 }
 
 const rowOf = (email = ana) => db().subscription.findUnique({ where: { email } })
@@ -53,7 +53,7 @@ const rowOf = (email = ana) => db().subscription.findUnique({ where: { email } }
 it('does nothing before the confirmation, then saves the proof of consent', async () => {
   const link = await aLink()
   expect(await queued()).toEqual([`subscribe-request ${ana}`])
-  expect(await getSubscribePageData(visitor, link)).toEqual({ email: ana, unsubscribe: null })
+  expect(await getSubscribePageData(link)).toEqual({ email: ana, unsubscribe: null })
   expect(await rowOf()).toBeNull()
   await Promise.all([1, 2, 3].map(async () => valued(await applySubscriptionLinkAction(link, 'confirm'))))
   const asked = await db().subscriptionRequest.findFirstOrThrow()
@@ -77,13 +77,13 @@ it('sends at most three emails an hour to an address, and answers the same past 
 
 it('unsubscribes by the link of any email, and can undo that for a week', async () => {
   const token = await aSubscriber()
-  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'subscribed', email: ana })
+  expect(await getUnsubscribePageData(token)).toEqual({ state: 'subscribed', email: ana })
   for (let times = 0; times < 2; times++) valued(await unsubscribe(token))
-  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'ended', email: ana, undo: true })
+  expect(await getUnsubscribePageData(token)).toEqual({ state: 'ended', email: ana, undo: true })
   for (let times = 0; times < 2; times++) valued(await applySubscriptionLinkAction(token, 'undo'))
   expect(await rowOf()).toMatchObject({ endedAt: null })
   await db().subscription.updateMany({ data: { endedAt: fromNow(-undoDays * day) } })
-  expect(await getUnsubscribePageData(visitor, token)).toMatchObject({ undo: false })
+  expect(await getUnsubscribePageData(token)).toMatchObject({ undo: false })
   expect(codeOf(await applySubscriptionLinkAction(token, 'undo'))).toBe('undo-expired')
 })
 
@@ -96,7 +96,7 @@ it('refuses links that are forged, expired, or for something else', async () => 
     expect(codeOf(await applySubscriptionLinkAction(wrong, 'confirm')), wrong).toBe('bad-link')
   for (const wrong of ['', `${token.slice(0, -12)}AAAAAAAAAAAA`, link]) {
     expect(codeOf(await unsubscribe(wrong)), wrong).toBe('bad-link')
-    expect(await getUnsubscribePageData(visitor, wrong)).toBeNull()
+    expect(await getUnsubscribePageData(wrong)).toBeNull()
   }
 })
 
@@ -158,7 +158,7 @@ it('ends when the account is deleted or removed', async () => {
   const { id } = await aPerson('Bo')
   const token = await aSubscriber('bo@example.org')
   valued(await blockPerson(await aMember('Olga', 'organizer'), id))
-  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'gone' })
+  expect(await getUnsubscribePageData(token)).toEqual({ state: 'gone' })
   valued(await unsubscribe(token))
   expect(codeOf(await applySubscriptionLinkAction(await aLink('bo@example.org'), 'confirm'))).toBe('removed')
 })

@@ -6,7 +6,7 @@ import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#domains
 import { getUnsubscribePageData, makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
-import { type Member, visitor } from '#lib/auth/actor'
+import type { Member } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/integration/support/change-address'
@@ -81,7 +81,7 @@ it.each<[(keyof typeof steps)[]]>([
 it('counts a removed subscriber as unsubscribed, as their link says', async () => {
   const link = await subscribe()
   await steps.removal()
-  expect([await getUnsubscribePageData(visitor, link), await isReached()]).toEqual([{ state: 'gone' }, false])
+  expect([await getUnsubscribePageData(link), await isReached()]).toEqual([{ state: 'gone' }, false])
 })
 
 const bothWays = [
@@ -111,7 +111,7 @@ it('can end a subscription that bounced, so that allowing the address does not b
   const link = await subscribe()
   await bounce()
   await db().suppressedAddress.create({ data: { email: ana.email, reason: 'No such mailbox' } })
-  expect(await getUnsubscribePageData(visitor, link)).toMatchObject({ state: 'subscribed' })
+  expect(await getUnsubscribePageData(link)).toMatchObject({ state: 'subscribed' })
   valued(await unsubscribe(link))
   expect(await db().subscription.findMany()).toMatchObject([{ undeliverable: false }])
   valued(await unblockEmailAddress(olga, ana.email))

@@ -18,12 +18,12 @@ it('shows everyone only topics that an organizer published, as they wrote them, 
   const olga = await aMember('Olga', 'organizer')
   const [old, late] = [await aWish('Ask Leo about clocks', 2000), await aWish('Raft', 1000)]
   await aWish('Private')
-  expect(await getRequestedTalkTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics()).toEqual([])
   valued(await publishTalkTopic(olga, { id: old, topic: 'Clocks' }))
   valued(await publishTalkTopic(olga, { id: late, topic: 'Raft' }))
-  expect(await getRequestedTalkTopics(visitor)).toEqual(['Raft', 'Clocks'])
+  expect(await getRequestedTalkTopics()).toEqual(['Raft', 'Clocks'])
   valued(await publishTalkTopic(olga, { id: late }))
-  expect(await getRequestedTalkTopics(visitor)).toEqual(['Clocks'])
+  expect(await getRequestedTalkTopics()).toEqual(['Clocks'])
 })
 
 it('hides a topic while its talk is planned or closed', async () => {
@@ -33,7 +33,7 @@ it('hides a topic while its talk is planned or closed', async () => {
   const shown = []
   for (const state of ['talking', 'planned', 'done', 'declined', 'new'] as const) {
     valued(await setVolunteerOfferState(olga, { id, state }))
-    shown.push((await getRequestedTalkTopics(visitor)).length)
+    shown.push((await getRequestedTalkTopics()).length)
   }
   expect(shown).toEqual([1, 0, 0, 0, 1])
 })
@@ -46,5 +46,5 @@ it('publishes nothing of someone who can explain, and nothing for anyone but org
     expect(codeOf(await publishTalkTopic(actor, { id: await aWish('Clocks'), topic: 'Clocks' }))).toBe(
       'organizers-only',
     )
-  expect(await getRequestedTalkTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics()).toEqual([])
 })

@@ -64,7 +64,7 @@ it('lists the pages and published events that link to a page', async () => {
   await aPage('Order', 'See [the page](clocks).')
   await anEvent({ title: 'Clock night', ...described('Read [[clocks]].') })
   await anEvent({ status: 'draft', ...described('[[Clocks]]') })
-  const { items } = await getBacklinks(visitor, { kind: 'page', id: page.id })
+  const { items } = await getBacklinks({ kind: 'page', id: page.id })
   expect(items.map(({ title }) => title)).toEqual(['Clock night', 'Order'])
 })
 
@@ -89,12 +89,12 @@ it('shows organizers the broken links, until something has their name', async ()
 })
 
 it('proposes on the next board that still takes topics', async () => {
-  expect(await getNextEventAcceptingTopics(visitor)).toBeNull()
+  expect(await getNextEventAcceptingTopics()).toBeNull()
   const [now, next] = [await anEvent({ startsAt: new Date(0) }), await anEvent()]
   await anEvent({ startsAt: new Date(0), status: 'cancelled' })
-  expect((await getNextEventAcceptingTopics(visitor))?.slug).toBe(now.slug)
+  expect((await getNextEventAcceptingTopics())?.slug).toBe(now.slug)
   await db().board.create({
     data: { id: now.id, votesEach: 3, votesHidden: true, earlyVoting: false, phase: 'discussing' },
   })
-  expect((await getNextEventAcceptingTopics(visitor))?.slug).toBe(next.slug)
+  expect((await getNextEventAcceptingTopics())?.slug).toBe(next.slug)
 })

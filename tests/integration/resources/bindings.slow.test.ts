@@ -34,7 +34,7 @@ type Made = { id: string; slug: string }
 async function shown({ slug }: Made) {
   const notes = await getNotes(visitor, slug)
   if (!notes) throw new Error(`${slug} has no public notes.`)
-  return (await getNotesWithResolvedLinks(visitor, notes)).tree
+  return (await getNotesWithResolvedLinks(notes)).tree
 }
 
 /** Where the links of published notes lead, apart from their headings. */
@@ -46,7 +46,7 @@ const retitle = ({ id }: Made, title: string) => db().event.update({ where: { id
 const setStatus = ({ id }: Made, status: 'draft' | 'published') =>
   db().notes.update({ where: { eventId: id }, data: { status } })
 const linkedFrom = async (kind: 'page' | 'resource' | 'notes' | 'topic', { id }: { id: string }) =>
-  (await getBacklinks(visitor, { kind, id })).items.map(({ slug }) => slug)
+  (await getBacklinks({ kind, id })).items.map(({ slug }) => slug)
 const described = (summary: string) => ({ summary, summaryTree: asPrismaJson(renderMarkdownOrThrow(summary).tree) })
 const paper = (title: string, url?: string, tags = '') => resourceBody.parse({ title, url, tags, kind: 'paper' })
 
@@ -62,7 +62,7 @@ describe('a bound link', () => {
     expect(await linkedFrom('topic', await db().notesTopic.findFirstOrThrow())).toEqual([april.slug])
     expect(await linkedFrom('notes', march)).toEqual([april.slug])
     // As in an email or on a board.
-    expect(await getWikiLinkPath(visitor, 'Tail latncy')).toBe('/notes/2026-03-12/tail-latency')
+    expect(await getWikiLinkPath('Tail latncy')).toBe('/notes/2026-03-12/tail-latency')
   })
 
   it('is not taken over by its own notes, later notes or a new resource', async () => {
@@ -74,11 +74,11 @@ describe('a bound link', () => {
     await rewrite(april, 'See [[Coffee chat]] [[Raft]]')
     expect(await hrefs(april)).toEqual(['/notes/2026-03-12', '/notes/2026-03-12/raft'])
     expect(await linkedFrom('resource', raft)).toEqual([])
-    expect((await suggestLinkTargets(visitor, 'Raft')).map(({ insert }) => insert)).toEqual([
+    expect((await suggestLinkTargets('Raft')).map(({ insert }) => insert)).toEqual([
       '/resources/item/raft|Raft',
       '/notes/2026-03-12/raft|Raft',
     ])
-    expect((await suggestLinkTargets(visitor, 'Coffee'))[0]?.insert).toBe('/notes/2026-05-14|Coffee chat')
+    expect((await suggestLinkTargets('Coffee'))[0]?.insert).toBe('/notes/2026-05-14|Coffee chat')
   })
 
   it('comes back with an earlier version of its text', async () => {
@@ -135,7 +135,7 @@ describe('a bound link', () => {
     await anEvent({ seriesId, seriesDate: '2026-04-09', ...described('[[Raft]]') })
     await aPage('Raft')
     const { id } = await anEvent({ seriesId, seriesDate: '2026-04-16', ...described('[[Raft]]') })
-    const tree = await resolveLinks(visitor, renderMarkdownOrThrow('[[Raft]]').tree, { source: `event:${id}` })
+    const tree = await resolveLinks(renderMarkdownOrThrow('[[Raft]]').tree, { source: `event:${id}` })
     expect(linksIn(tree)).toMatchObject([{ properties: { href: '/notes/2026-03-12/raft' } }])
   })
 
@@ -153,7 +153,7 @@ describe('a bound link', () => {
     await seedEmptySite('A new site')
     valued(await importFile(null, { name: 'export.zip', bytes: Buffer.from(zipSync(Object.fromEntries(files))) }, {}))
     expect(await hrefs(april)).toEqual(['/notes/2026-03-12/raft', '/notes/2026-03-12'])
-    expect(await getWikiLinkPath(visitor, '/notes/2026-03-12/rafr')).toBe('/notes/2026-03-12/raft')
+    expect(await getWikiLinkPath('/notes/2026-03-12/rafr')).toBe('/notes/2026-03-12/raft')
   })
 })
 
@@ -162,7 +162,7 @@ it('prefers a current title to a former one', async () => {
   await db().entry.update({ where: { id: page.id }, data: { title: 'Logs', formerTitles: ['Raft'] } })
   await db().resource.update({ where: { id: resource.id }, data: { title: 'Synod' } })
   await notesOn('2026-03-12', '## Raft\n\n## Paxos')
-  for (const name of ['raft', 'paxos']) expect(await getWikiLinkPath(visitor, name)).toBe(`/notes/2026-03-12/${name}`)
+  for (const name of ['raft', 'paxos']) expect(await getWikiLinkPath(name)).toBe(`/notes/2026-03-12/${name}`)
 })
 
 it('frees the link of a resource that was corrected, but not of one that was merged', async () => {
@@ -173,7 +173,7 @@ it('frees the link of a resource that was corrected, but not of one that was mer
   valued(await editResource(olga, raft.id, paper('Raft', 'https://example.org/raft')))
   const paxos = valued(await addResource(olga, paper('Paxos', 'https://example.org/paxos')))
   expect([await linkedFrom('resource', raft), await linkedFrom('resource', paxos)]).toEqual([[], [april.slug]])
-  const at = async (url: string) => (await getResources(visitor, { page: 1, limit: 5, url })).resources
+  const at = async (url: string) => (await getResources({ page: 1, limit: 5, url })).resources
   expect([await at('http://example.org/paxos/'), await at('https://example.org')]).toMatchObject([
     [{ id: paxos.id }],
     [],
@@ -187,7 +187,7 @@ it('links to headings, also from the page of a topic', async () => {
   await aPage('Clocks', '## Wall time')
   const april = await notesOn('2026-04-09', '## Raft\n\n[It](#nodejs) [[Clocks#Wall time]]\n\n## Node.js')
   expect(await hrefs(april)).toEqual(['#s-node-js', '/resources/clocks#s-wall-time'])
-  const topic = await getTopic(visitor, { eventSlug: april.slug, slug: 'raft' })
+  const topic = await getTopic({ eventSlug: april.slug, slug: 'raft' })
   expect(topic && linksIn(topic.tree)[0]?.properties.href).toBe('/notes/2026-04-09#s-node-js')
 })
 
@@ -205,7 +205,7 @@ it('orders the discussions of one day by their time', async () => {
     await transaction((tx) => createNotes(tx, id, renderMarkdownOrThrow('')))
     await rewrite(event, '## Raft')
   }
-  expect(await getTopic(visitor, { eventSlug: '08', slug: 'raft' })).toMatchObject({
+  expect(await getTopic({ eventSlug: '08', slug: 'raft' })).toMatchObject({
     earlier: [],
     later: [{ event: { slug: '12' } }, { event: { slug: '18' } }],
   })
@@ -228,7 +228,7 @@ it('redirects the former address of a topic only if that was public', async () =
   await rewrite(event, '## On layoffs\n\nSaid.')
   await setStatus(event, 'draft')
   await rewrite(event, '## Layoffs\n\nSaid.')
-  const leads = (slug: string) => getWikiLinkPath(visitor, `/notes/april/${slug}`)
+  const leads = (slug: string) => getWikiLinkPath(`/notes/april/${slug}`)
   expect([await leads('ana-on-layoffs'), await leads('on-layoffs')]).toEqual([null, '/notes/april/layoffs'])
 })
 

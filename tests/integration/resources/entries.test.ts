@@ -57,9 +57,9 @@ it('stays available under its former names', async () => {
   const all = await listEntries(visitor)
   expect(all).toMatchObject([{ title: 'Wall clocks', formerTitles: ['Time & order', 'Clocks'] }])
   for (const name of ['time & Order', 'Clocks', 'wall clocks'])
-    expect(await getWikiLinkPath(visitor, name)).toBe('/resources/time-order')
+    expect(await getWikiLinkPath(name)).toBe('/resources/time-order')
   valued(await createEntry(olga, { ...anEntry, title: 'Clocks' }, 'publish'))
-  expect(await getWikiLinkPath(visitor, 'Clocks')).toBe('/resources/clocks')
+  expect(await getWikiLinkPath('Clocks')).toBe('/resources/clocks')
 })
 
 it('never publishes a title that only a draft had', async () => {

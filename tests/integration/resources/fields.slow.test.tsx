@@ -81,7 +81,7 @@ it('shows each field in the form, and reads it back', async () => {
 })
 
 it('returns each field from the API, and takes it back', async () => {
-  const read = apiAnswer.parse(valued(await getResourceById(visitor, id)))
+  const read = apiAnswer.parse(valued(await getResourceById(id)))
   expect(read).toMatchObject(filled)
   expect(apiBody.parse(read)).toEqual({ ...filled, revision: 1 })
 })

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { getLibraryFirstPage } from '#domains/resources/first-page'
 import { getLibraryItemIdByUrl } from '#domains/resources/queries-library'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -12,7 +11,7 @@ const papers = (...names: string[]) => Array.fromAsync(names, (name) => aPaper(n
 const titlesOf = (items: readonly { title: string }[]) => items.map(({ title }) => title).join(' ')
 
 async function topics(): Promise<string[]> {
-  const { topics } = await getLibraryFirstPage(visitor)
+  const { topics } = await getLibraryFirstPage()
   return topics.map(({ day, title, items }) => `${day} ${title}: ${titlesOf(items)}`)
 }
 
@@ -26,19 +25,19 @@ it('has each entry once, under the topic in which it last came up', async () => 
   )
 
   expect(await topics()).toEqual(['2026-04-01 Logs: D Ours B', '2026-04-01 Queues: C', '2026-03-01 Clocks: A'])
-  expect((await getLibraryFirstPage(visitor)).topics[0]).toMatchObject({ slug: '2026-04-01', topic: 'logs' })
+  expect((await getLibraryFirstPage()).topics[0]).toMatchObject({ slug: '2026-04-01', topic: 'logs' })
 })
 
 it('has an entry under its event if the notes have no topics', async () => {
   await papers('A')
   await notesOn('2026-03-01', `We read ${urlOf('A')} together.`)
-  expect((await getLibraryFirstPage(visitor)).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
+  expect((await getLibraryFirstPage()).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
 })
 
 it('has an entry under its event if a moderator has hidden its topic since', async () => {
   await papers('A')
   await hideOnBoard(await notesOn('2026-03-01', `## Rude\n\n${urlOf('A')}`), { topic: 'Rude' })
-  expect((await getLibraryFirstPage(visitor)).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
+  expect((await getLibraryFirstPage()).topics).toMatchObject([{ title: 'Chat of 2026-03-01', topic: null }])
 })
 
 it('shows no topic of draft notes or of a draft event, and no draft page', async () => {
@@ -53,26 +52,26 @@ it('shows no topic of draft notes or of a draft event, and no draft page', async
   await db().event.update({ where: { id: hidden.id }, data: { status: 'draft' } })
   await db().entry.update({ where: { id: page.id }, data: { status: 'draft' } })
   expect(await topics()).toEqual(['2025-03-01 Clocks: A'])
-  expect((await getLibraryFirstPage(visitor)).more).toEqual([])
+  expect((await getLibraryFirstPage()).more).toEqual([])
 })
 
 it('has no topics until notes link to the library, and then always twelve entries', async () => {
   const names = [...'ABCDEFGHIJKLMN']
   await papers(...names)
   await aPage('Ours', urlOf('N'))
-  expect(await getLibraryFirstPage(visitor)).toEqual({ startHere: [], topics: [], more: [] })
+  expect(await getLibraryFirstPage()).toEqual({ startHere: [], topics: [], more: [] })
 
   await notesOn('2026-03-01', `## Clocks\n\n${urlOf('C')}`)
-  expect(titlesOf((await getLibraryFirstPage(visitor)).more)).toBe('Ours N A B D E F G H I J')
+  expect(titlesOf((await getLibraryFirstPage()).more)).toBe('Ours N A B D E F G H I J')
 
   await notesOn('2026-04-01', `## Logs\n\n${names.map(urlOf).join(' ')}`)
   expect(await topics()).toEqual(['2026-04-01 Logs: A B C D E F G H I J K L'])
-  expect((await getLibraryFirstPage(visitor)).more).toEqual([])
+  expect((await getLibraryFirstPage()).more).toEqual([])
 })
 
 it('finds the entry of a pasted link, also to its own page, but no draft', async () => {
   const [paper, page] = [await aPaper('A', urlOf('A')), await aPage('Ours')]
-  const find = (url: string) => getLibraryItemIdByUrl(visitor, url)
+  const find = (url: string) => getLibraryItemIdByUrl(url)
   expect(await find('http://www.example.org/A/?utm_source=mail#part-2')).toBe(paper.id)
   expect(await find(env().siteUrl + paths.resource(paper.slug))).toBe(paper.id)
   expect(await find(env().siteUrl + paths.entry(page.slug))).toBe(page.id)

@@ -53,7 +53,7 @@ describe('the list', () => {
   it('offers the seven most used tags, the most used first', async () => {
     await add('One', { tags: 'a, b, c, d, e, f, g, Peer to peer' })
     await add('Two', { tags: 'peer-to-peer' })
-    const tags = await getMostUsedTags(visitor)
+    const tags = await getMostUsedTags()
     expect(tags.map(({ name, uses }) => `${name} ${uses}`).join()).toBe('Peer to peer 2,a 1,b 1,c 1,d 1,e 1,f 1')
   })
 
@@ -108,7 +108,7 @@ describe('an address', () => {
   it('makes one resource from simultaneous requests that differ in tracking parameters', async () => {
     const results = await Promise.all([url, tracked].map((each) => addResource(olga, said('Raft', { url: each }))))
     expect(results.map(codeOf).toSorted()).toEqual(['already-in-library', 'ok'])
-    expect(await getResourceByUrl(visitor, tracked)).toMatchObject({ slug: 'raft' })
+    expect(await getResourceByUrl(tracked)).toMatchObject({ slug: 'raft' })
   })
 
   it('cannot be given to a second resource, but twins of earlier releases stay editable', async () => {
@@ -142,7 +142,7 @@ describe('a merge', () => {
     expect((await getLibrary(visitor)).items).toMatchObject([
       { ...kept, tags: ['raft', 'logs'], meetingCount: 3, lastMentionDay: '2026-05-01' },
     ])
-    expect(await getResourceByUrl(visitor, 'https://example.org/a')).toMatchObject({ slug: into.slug })
+    expect(await getResourceByUrl('https://example.org/a')).toMatchObject({ slug: into.slug })
 
     // New resources with the old title don't take the old page's address.
     await add('Raft (PDF)')

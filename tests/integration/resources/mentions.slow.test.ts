@@ -10,7 +10,6 @@ import {
   mergeMentions,
   readNormalizedUrlKeys,
 } from '#domains/resources/mentions/store'
-import { visitor } from '#lib/auth/actor'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain-text'
@@ -136,7 +135,7 @@ describe('a mention', () => {
     expect(await counts(paper)).toEqual([1, 0, '2026-01-01'])
     await db().entry.updateMany({ data: { status: 'draft' } })
     expect(await counts(paper)).toEqual(never)
-    expect(await getWikiLinkPath(visitor, 'Latency')).toBeNull()
+    expect(await getWikiLinkPath('Latency')).toBeNull()
   })
 
   it('stays with a resource that is renamed, moved or merged', async () => {
@@ -150,7 +149,7 @@ describe('a mention', () => {
     })
     expect(await counts(paper)).toEqual([2, 2, '2026-04-09'])
     expect(await findResourceByUrl(db(), 'https://example.org/copy')).toMatchObject({ id: paper.id })
-    expect(await getWikiLinkPath(visitor, '/resources/item/copy')).toBe('/resources/item/tail')
+    expect(await getWikiLinkPath('/resources/item/copy')).toBe('/resources/item/tail')
   })
 
   it('passes to the next resource with its URL when one is deleted', async () => {
@@ -210,12 +209,12 @@ describe('a [[link]]', () => {
       '\0': null,
       '': null,
     }
-    for (const [name, path] of Object.entries(leads)) expect(await getWikiLinkPath(visitor, name), name).toBe(path)
+    for (const [name, path] of Object.entries(leads)) expect(await getWikiLinkPath(name), name).toBe(path)
   })
 
   it('is plain text while it is broken', async () => {
     await aPage('Raft')
-    const tree = await resolveLinks(visitor, renderMarkdownOrThrow('[[Raft|This]], not [[that]].').tree)
+    const tree = await resolveLinks(renderMarkdownOrThrow('[[Raft|This]], not [[that]].').tree)
     expect(toPlainText(tree, 'https://example.org')).toBe('This (https://example.org/resources/raft), not that.')
   })
 
@@ -224,12 +223,12 @@ describe('a [[link]]', () => {
     await notesOn('2026-04-09', '## Raft in production')
     await notesOn('2026-05-14', '## Raft, unpublished')
     await db().notes.updateMany({ where: { event: { date: '2026-05-14' } }, data: { status: 'draft' } })
-    expect((await suggestLinkTargets(visitor, 'raf')).map(({ insert }) => insert)).toEqual([
+    expect((await suggestLinkTargets('raf')).map(({ insert }) => insert)).toEqual([
       'Raft',
       '/resources/item/raft|Raft',
       'Raft in production',
       '/resources/item/on-raft-logs|On Raft logs',
     ])
-    expect(await suggestLinkTargets(visitor, '%')).toEqual([])
+    expect(await suggestLinkTargets('%')).toEqual([])
   })
 })

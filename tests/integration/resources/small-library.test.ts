@@ -29,7 +29,7 @@ it('leads with entries that have something to read, but keeps the API’s order'
 
   for (const filters of [{}, { sort: 'recent' }, { kind: 'paper' }, { tag: 'soil' }] as const)
     expect(titlesOf((await getLibrary(visitor, filters)).items)).toEqual(['Whole', 'Sentence', 'Link', 'Bare'])
-  const { resources } = await getResources(visitor, { limit: 10 })
+  const { resources } = await getResources({ limit: 10 })
   expect(titlesOf(resources)).toEqual(['Bare', 'Link', 'Sentence', 'Whole'])
 
   await notesOn('2026-03-01', `## Compost\n\n${urlOf('Link')}`)
@@ -42,8 +42,8 @@ it('ends a tag’s page with the sections that have nothing to read', async () =
   await aResource('Talk', { kind: 'talk', url: null })
   await aResource('Interview', { kind: 'interview', line })
 
-  const tag = await getTag(visitor, 'soil')
-  const page = tag && (await getTagPage(visitor, tag))
+  const tag = await getTag('soil')
+  const page = tag && (await getTagPage(tag))
   expect(page?.shelves.map(({ items }) => titlesOf(items))).toEqual([
     ['Interview'],
     ['Whole', 'Sentence', 'Link', 'Bare'],

@@ -25,7 +25,7 @@ const resource = (title: string, more = {}) => resourceBody.parse({ title, kind:
 const page = (title: string, more = {}) =>
   entryBody.parse({ title, kind: 'article', description: 'Short.', day: '2026-01-01', markdown: 'Words.', ...more })
 const add = async (title: string, more = {}) => valued(await addResource(olga, resource(title, more)))
-const shown = async () => (await getLibraryFirstPage(olga)).startHere.map(({ title }) => title)
+const shown = async () => (await getLibraryFirstPage()).startHere.map(({ title }) => title)
 
 it('refuses a fourth entry by naming the three, and saves nothing of it', async () => {
   const [a, other] = [await add('A', on), await add('Other')]

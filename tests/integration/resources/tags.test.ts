@@ -1,18 +1,17 @@
 import { expect, it } from 'vitest'
 import { saveTag } from '#domains/resources/tags/commands'
 import { fillInTagDefinitions, getTag, getTagPage, getTags } from '#domains/resources/tags/tags'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { decodePathParam, paths } from '#lib/paths'
 import { aPage, aPaper, notesOn } from '#tests/integration/support/mentions'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
-const uses = async () => Object.fromEntries((await getTags(visitor)).tags.map(({ key, uses }) => [key, uses]))
+const uses = async () => Object.fromEntries((await getTags()).tags.map(({ key, uses }) => [key, uses]))
 
 async function pageOf(name: string) {
-  const tag = await getTag(visitor, name)
+  const tag = await getTag(name)
   if (!tag) throw new Error(`There is no tag ${name}.`)
-  return getTagPage(visitor, tag)
+  return getTagPage(tag)
 }
 
 it('counts the uses of a tag in all its spellings, but not in drafts', async () => {
@@ -32,15 +31,11 @@ it('gives each tag an address of its own', async () => {
   await aPaper('All', null, names)
   const found = names.map(
     async (name) =>
-      (
-        await getTag(
-          visitor,
-          decodePathParam(new URL(paths.tag(name), 'http://example.org').pathname.split('/')[2] ?? ''),
-        )
-      )?.name,
+      (await getTag(decodePathParam(new URL(paths.tag(name), 'http://example.org').pathname.split('/')[2] ?? '')))
+        ?.name,
   )
   expect(await Promise.all(found)).toEqual(names)
-  for (const name of ['', 'a\0b', decodePathParam('%')]) expect(await getTag(visitor, name)).toBeNull()
+  for (const name of ['', 'a\0b', decodePathParam('%')]) expect(await getTag(name)).toBeNull()
 })
 
 it('gathers the discussions, talks and interviews of a tag', async () => {
@@ -84,11 +79,11 @@ it('puts only placed tags on the curve, and keeps what organizers wrote when a t
   valued(await saveTag(olga, 'Raft', placed))
   expect(codeOf(await saveTag(olga, 'raft', { ...placed, stage: 'laggards' }))).toBe('edited-meanwhile')
   expect(codeOf(await saveTag(olga, 'paxos', placed))).toBe('no-such-tag')
-  expect((await getTags(visitor)).placed).toEqual([{ key: 'raft', name: 'raft', stage: 'early-majority', uses: 1 }])
+  expect((await getTags()).placed).toEqual([{ key: 'raft', name: 'raft', stage: 'early-majority', uses: 1 }])
   await db().resource.deleteMany()
   expect(await uses()).toEqual({ raft: 0 })
   valued(await saveTag(olga, 'raft', { definition: 'A protocol.', revision: 1 }))
-  expect((await getTags(visitor)).placed).toEqual([])
+  expect((await getTags()).placed).toEqual([])
 })
 
 it('lets an import fill in only what is still empty', async () => {
@@ -96,5 +91,5 @@ it('lets an import fill in only what is still empty', async () => {
   await fillInTagDefinitions(db(), [
     { name: 'RAFT', definition: 'Theirs.', source: 'https://example.org', stage: 'innovators' },
   ])
-  expect(await getTag(visitor, 'raft')).toMatchObject({ definition: 'Ours.', source: null, stage: 'innovators' })
+  expect(await getTag('raft')).toMatchObject({ definition: 'Ours.', source: null, stage: 'innovators' })
 })

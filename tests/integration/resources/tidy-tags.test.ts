@@ -20,7 +20,7 @@ beforeEach(async () => {
 
 /** Saves a tag as its freshly opened form does, with these changes. */
 async function edit(name: string, changes: Partial<TagInput>) {
-  const tag = await getTag(olga, name)
+  const tag = await getTag(name)
   if (!tag) throw new Error(`There is no tag ${name}.`)
   const { definition, revision, source, stage } = tag
   return saveTag(olga, tag.key, {
@@ -47,13 +47,13 @@ async function storedTags(): Promise<string[]> {
 }
 
 const everywhere = (tags: string) => [tags, tags, tags, tags]
-const uses = async () => Object.fromEntries((await getTags(visitor)).tags.map(({ name, uses }) => [name, uses]))
+const uses = async () => Object.fromEntries((await getTags()).tags.map(({ name, uses }) => [name, uses]))
 const found = async (text: string) => valued(await searchSite(visitor, text)).results.length
 
 /** The tag that a name leads to, and how many items the library's page and the API list for it. */
 async function resolved(tag: string) {
-  const [library, api] = [await getLibrary(visitor, { tag }), await getResources(visitor, { tag, limit: 9 })]
-  return [(await getTag(visitor, tag))?.name, library.items.length, api.total]
+  const [library, api] = [await getLibrary(visitor, { tag }), await getResources({ tag, limit: 9 })]
+  return [(await getTag(tag))?.name, library.items.length, api.total]
 }
 
 describe('renaming a tag', () => {
@@ -64,7 +64,7 @@ describe('renaming a tag', () => {
 
     expect(await storedTags()).toEqual(everywhere('logs,P2P,tea'))
     expect(await uses()).toEqual({ logs: 2, P2P: 2, tea: 2 })
-    expect(await getTag(visitor, 'p2p')).toMatchObject({ definition: 'No server.', stage: 'laggards' })
+    expect(await getTag('p2p')).toMatchObject({ definition: 'No server.', stage: 'laggards' })
     expect([await found('tag:p2p'), await found('server')]).toEqual([2, 1])
   })
 
@@ -132,7 +132,7 @@ describe('merging tags', () => {
     expect(new Set(await storedTags())).toEqual(new Set(['Resilience,tea', 'Resilience']))
     expect(await uses()).toEqual({ Resilience: 3, tea: 2 })
     expect(await resolved('resiliency')).toEqual(['Resilience', 3, 2])
-    expect(await getTag(visitor, 'resilience')).toMatchObject({
+    expect(await getTag('resilience')).toMatchObject({
       definition: 'Theirs.\n\nMine.',
       source: 'https://example.org/',
       stage: 'laggards',
@@ -164,7 +164,7 @@ describe('deleting a tag', () => {
     expect([await found('tag:new'), await found('kettle')]).toEqual([0, 0])
     expect(await resolved('old')).toEqual([undefined, 0, 0])
     const names = ['old', 'new', 'tea', 'unknown']
-    expect(await Promise.all(names.map((name) => getIsDeletedTag(visitor, name)))).toEqual([true, true, false, false])
+    expect(await Promise.all(names.map((name) => getIsDeletedTag(name)))).toEqual([true, true, false, false])
   })
 
   it('is refused if the tag was saved or merged since the page opened', async () => {

@@ -48,8 +48,8 @@ it('lets only the organizer set up a site in production, once', async () => {
   expect(await db().person.findMany({ where: { role: 'organizer' } })).toMatchObject([
     { email: organizer.email, name: 'Tara' },
   ])
-  expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', hosts: 'Tara', timeZone: 'Asia/Kolkata' })
-  expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
+  expect(await getSite()).toMatchObject({ name: 'Tea Chat', hosts: 'Tara', timeZone: 'Asia/Kolkata' })
+  expect((await getSiteTexts()).format.markdown).toContain('Lean Coffee')
   expect(codeOf(await start(organizer, true))).toBe('already-started')
 })
 
@@ -58,17 +58,17 @@ it('lets only the organizer switch the language of the setup form, and only befo
   for (const other of [visitor, await aMember('Sam')])
     expect(codeOf(await chooseSetupLanguage(other, 'de-DE', false))).toBe('organizers-only')
   valued(await chooseSetupLanguage(organizer, 'de-DE', false))
-  expect(await getSite(visitor)).toMatchObject({ language: 'de-DE', stage: 'empty' })
+  expect(await getSite()).toMatchObject({ language: 'de-DE', stage: 'empty' })
   expect(valued(await getSetupFormData(organizer, false)).name).toBe('')
   valued(await start(organizer, false))
-  expect((await getSiteTexts(visitor)).about.markdown).toContain('We meet to talk')
+  expect((await getSiteTexts()).about.markdown).toContain('We meet to talk')
   expect(codeOf(await chooseSetupLanguage(organizer, 'de-DE', true))).toBe('already-started')
 })
 
 it('makes the founder’s address the contact if they agree', async () => {
   const organizer = await aMember('Organizer', 'organizer')
   valued(await start(organizer, false, { isContact: true }))
-  expect((await getSite(visitor)).contactEmail).toBe(organizer.email)
+  expect((await getSite()).contactEmail).toBe(organizer.email)
 })
 
 it('makes one first organizer of a local site that has only a name', async () => {
@@ -102,7 +102,7 @@ it('replaces the sample after a backup, and does not bring it back', async () =>
   expect(await db().person.findMany()).toMatchObject([{ email: form.email, role: 'organizer' }])
   expect([await db().event.count(), await db().resource.count(), await db().outgoingMail.count()]).toEqual([0, 0, 0])
   expect(await jobs()).toEqual([])
-  expect(await getSite(visitor)).toMatchObject({ tagline: '', contactEmail: null, logoVersion: 5 })
+  expect(await getSite()).toMatchObject({ tagline: '', contactEmail: null, logoVersion: 5 })
 
   await anEvent({ slug: '2023-04-06-coffee-chat-01', status: 'draft' })
   await scheduleUpcomingSampleEvents()
@@ -117,7 +117,7 @@ it('keeps the sample for other machines, after bad input, and if the backup fail
   rmSync(folder, { recursive: true })
   writeFileSync(folder, '')
   expect(await start(visitor, true)).toMatchObject({ failure: { message: expect.stringContaining('is not a folder') } })
-  expect([(await getSite(visitor)).stage, await db().event.count()]).toEqual(['sample', 15])
+  expect([(await getSite()).stage, await db().event.count()]).toEqual(['sample', 15])
 })
 
 it('checks off the first steps until an organizer hides them', async () => {

@@ -63,16 +63,16 @@ it('loads the community with its events, notes, people and library', async () =>
   await seedSample()
   expect(await listStartHere(db())).toHaveLength(3)
   expect(await hasNoCommunity()).toBe(false)
-  expect((await getSite(visitor)).name).toBe('Distributed Systems Coffee Chat')
-  expect((await getSiteTexts(visitor)).format.tree.children.length).toBeGreaterThan(2)
-  expect((await getResources(visitor, { limit: 1 })).total).toBe(resources.length)
+  expect((await getSite()).name).toBe('Distributed Systems Coffee Chat')
+  expect((await getSiteTexts()).format.tree.children.length).toBeGreaterThan(2)
+  expect((await getResources({ limit: 1 })).total).toBe(resources.length)
   expect((await listEntries(visitor)).map(({ kind }) => kind)).toEqual(['article', 'study-notes', 'topic'])
   expect(await db().person.count({ where: { role: 'organizer' } })).toBe(1)
   expect(await db().person.count()).toBe(people.length + guestNames.length)
   expect(await db().tag.groupBy({ by: ['stage'], where: { stage: { not: null }, uses: { gt: 0 } } })).toHaveLength(5)
   expect(accepted(await signInLocally('member', '')).email).toBe('ananya@example.org')
   expect(await db().event.count({ where: { status: 'published', startTime: null } })).toBe(events.length)
-  expect((await getPastMeetingsPage(visitor, 1)).meetings.findLast(({ hasNotes }) => hasNotes)).toMatchObject({
+  expect((await getPastMeetingsPage(1)).meetings.findLast(({ hasNotes }) => hasNotes)).toMatchObject({
     slug: '2023-04-06-coffee-chat-01',
     topics: expect.arrayContaining([expect.objectContaining({ title: 'Production readiness' })]),
   })
@@ -143,7 +143,7 @@ it('has guests at each made-up event: new and returning ones, most of whom came 
     expect(came.some((person) => !seen.has(person))).toBe(true)
     for (const person of came) seen.add(person)
     expect(new Set(rsvps.map(({ named }) => named)).size).toBe(2)
-    expect((await getEventRatings(visitor, id))?.count).toBeGreaterThanOrEqual(5)
+    expect((await getEventRatings(id))?.count).toBeGreaterThanOrEqual(5)
   }
   expect(await db().rsvp.count({ where: { cameAt: null } })).toBeGreaterThan(meetings.length)
   expect(await db().rsvp.count({ where: { cameAt: null, rating: { not: null } } })).toBe(0)
@@ -152,11 +152,11 @@ it('has guests at each made-up event: new and returning ones, most of whom came 
 it('says in feeds and calendars that it is a sample, and sends its guests no email', async () => {
   await openSample()
   await scheduleUpcomingSampleEvents()
-  const feed = await getFeed(visitor)
+  const feed = await getFeed()
   expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
   const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(sampleEventNotice))
   expect(unmarked.map(({ title }) => title.split(' · ')[0]).sort()).toEqual(events.map(({ title }) => title))
-  expect(await getPublicCalendar(visitor)).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
+  expect(await getPublicCalendar()).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
   const [next] = await monthly()
   const entry = await getEventIcsFile(visitor, next?.slug ?? '')
   expect(entry?.text.replaceAll('\r\n ', '')).toContain(sampleEventNotice)
@@ -206,12 +206,12 @@ it('keeps changes by users, and adds what is missing', async () => {
   await db().notes.updateMany({ data: { markdown: 'Edited' } })
   await db().resource.deleteMany({ where: { kind: 'book' } })
   await seedSample()
-  expect((await getSite(visitor)).name).toBe('Renamed')
+  expect((await getSite()).name).toBe('Renamed')
   expect(await db().event.count({ where: { title: 'Ours' } })).toBe(1)
   expect(await db().notes.findMany({ select: { markdown: true }, distinct: 'markdown' })).toEqual([
     { markdown: 'Edited' },
   ])
-  expect((await getResources(visitor, { limit: 1 })).total).toBe(resources.length)
+  expect((await getResources({ limit: 1 })).total).toBe(resources.length)
 })
 
 it('creates one community when two processes load it at once', async () => {
@@ -294,11 +294,11 @@ it('gives the next month guests and topics on a site of an earlier release, with
 it("creates a community from its name once, without the sample's events", async () => {
   await seedEmptySite('Tea Chat')
   await scheduleUpcomingSampleEvents(now)
-  expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', board: { votesEach: 3 } })
-  expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
+  expect(await getSite()).toMatchObject({ name: 'Tea Chat', board: { votesEach: 3 } })
+  expect((await getSiteTexts()).format.markdown).toContain('Lean Coffee')
   expect([await db().event.count(), await db().person.count(), await db().resource.count()]).toEqual([0, 0, 0])
   await expect(seedEmptySite('Other')).rejects.toThrow('There is a community here already: Tea Chat.')
-  expect((await getSite(visitor)).name).toBe('Tea Chat')
+  expect((await getSite()).name).toBe('Tea Chat')
 })
 
 it('refuses to load in production', async () => {

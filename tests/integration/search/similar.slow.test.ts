@@ -72,7 +72,7 @@ it('leaves out topics that their author withdrew', async () => {
     await db().topic.updateMany({ where: { title: takenBackTitle() }, data: { takenBack: true } })
     await publish(meeting, '## Vector clocks\n\nWords.')
   }
-  expect(await getFrequentTopics(visitor, boardId)).not.toContain(takenBackTitle())
+  expect(await getFrequentTopics(boardId)).not.toContain(takenBackTitle())
 })
 
 it('leaves out hidden, removed and merged topics, and ignores votes', async () => {
@@ -149,11 +149,11 @@ it("shows a draft event's board only to organizers", async () => {
 it('suggests topics that at least two events discussed', async () => {
   const boardId = await aBoard()
   await publish(await aTalk('Remote work'), '## Remote work\n\n## Once only')
-  expect(await getFrequentTopics(visitor, boardId)).toEqual([])
+  expect(await getFrequentTopics(boardId)).toEqual([])
   const again = await aTalk()
   await publish(again, '## Remote work?')
-  expect(await getFrequentTopics(visitor, boardId)).toEqual([expect.stringMatching(/^Remote work/)])
-  expect(await getFrequentTopics(visitor, again.eventId), 'this meeting does not count').toEqual([])
+  expect(await getFrequentTopics(boardId)).toEqual([expect.stringMatching(/^Remote work/)])
+  expect(await getFrequentTopics(again.eventId), 'this meeting does not count').toEqual([])
 })
 
 async function ask(boardId: string, query: string, cookie = '') {

@@ -18,7 +18,7 @@ it('closes the site, and answers only once every server’s memory has run out',
   valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, access: 'members', memberDomains: 'example.org' })))
 
   expect(performance.now() - began).toBeGreaterThanOrEqual(leaseMs)
-  expect((await getSite(visitor)).access).toBe('members')
+  expect((await getSite()).access).toBe('members')
   expect([await getMemberDomains(olga), await getMemberDomains(await aMember('Ana'))]).toEqual([['example.org'], []])
 })
 
@@ -27,11 +27,11 @@ it('stays closed after a form that doesn’t have the fields, and opens only whe
   valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, access: 'members', memberDomains: 'example.org' })))
 
   valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, revision: 1 })))
-  expect([(await getSite(visitor)).access, await getMemberDomains(olga)]).toEqual(['members', ['example.org']])
+  expect([(await getSite()).access, await getMemberDomains(olga)]).toEqual(['members', ['example.org']])
 
   expect(siteSettings.safeParse({ ...form, access: '' }).success).toBe(false)
   valued(await saveSiteSettings(olga, siteSettings.parse({ ...form, revision: 2, access: 'public' })))
-  expect((await getSite(visitor)).access).toBe('public')
+  expect((await getSite()).access).toBe('public')
 })
 
 it.each([
@@ -64,5 +64,5 @@ it('starts a community for members only', async () => {
 
   valued(await setUpCommunity(visitor, input, { local: true, userAgent: 'a test' }))
 
-  expect((await getSite(visitor)).access).toBe('members')
+  expect((await getSite()).access).toBe('members')
 })

@@ -7,7 +7,6 @@ import { resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
 import { siteSettings } from '#domains/site/schema'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
@@ -55,13 +54,13 @@ it('saves the logo with the settings, or neither if someone else changed the log
   valued(await save(1, 'Two', { bytes, seen: 0 }))
   expect(codeOf(await save(2, 'Three', { bytes: null, seen: 0 }))).toBe('edited-meanwhile')
   expect(codeOf(await save(1, 'Three', { bytes: null, seen: 1 }))).toBe('edited-meanwhile')
-  expect(await getSite(olga)).toMatchObject({ name: 'Two', logoVersion: 1 })
+  expect(await getSite()).toMatchObject({ name: 'Two', logoVersion: 1 })
 
   valued(await save(2, 'Three'))
-  expect(await getSite(olga)).toMatchObject({ name: 'Three', logoVersion: 1 })
+  expect(await getSite()).toMatchObject({ name: 'Three', logoVersion: 1 })
 
   valued(await save(3, 'Four', { bytes: null, seen: 1 }))
-  expect(await getSite(olga)).toMatchObject({ name: 'Four', logoVersion: null })
+  expect(await getSite()).toMatchObject({ name: 'Four', logoVersion: null })
 })
 
 it.each([
@@ -84,7 +83,7 @@ it('puts logo, color and cover in an email', async () => {
   await brandSite()
   const event = await anEvent({ coverId: await aCover(160, 90), coverAlt: '"><b>' })
   const link = { label: 'Open', url: env().siteUrl }
-  const site = await getSite(visitor)
+  const site = await getSite()
   const { html, text } = renderMail('Hello', site, [await eventCard(event, site, false), { link }], '')
   expect(html).toContain(`src="${env().siteUrl}/logo?v=1&amp;as=banner"`)
   expect(html).toContain(`src="${env().siteUrl}/covers/${event.id}" width="160" alt="&quot;&gt;&lt;b&gt;"`)

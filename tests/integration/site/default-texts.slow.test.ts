@@ -15,14 +15,14 @@ afterEach(() => setSiteLanguage('en-US'))
 
 /** Sends the whole settings form, with the line breaks of a browser. */
 async function save(organizer: Actor, changes: Record<string, string>) {
-  const shown = settingsFormValuesOf(await getSite(visitor), await getSiteTexts(visitor))
+  const shown = settingsFormValuesOf(await getSite(), await getSiteTexts())
   const sent = Object.entries({ ...shown, ...changes }).map(([name, value]) => [name, value.replaceAll('\n', '\r\n')])
   valued(await saveSiteSettings(organizer, siteSettings.parse(Object.fromEntries(sent))))
-  return getSiteTexts(visitor)
+  return getSiteTexts()
 }
 
 async function expectTranslatedDefaults() {
-  const { about, format, conduct } = await getSiteTexts(visitor)
+  const { about, format, conduct } = await getSiteTexts()
   for (const { markdown } of [about, format, conduct]) expect(markdown.replace(/https:\S+/, '')).toMatch(/^[^a-zA-Z]+$/)
 }
 

@@ -27,42 +27,42 @@ const settings = siteSettings.parse({
 const png = Uint8Array.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 1, 2, 3])
 
 it('works before any settings are saved', async () => {
-  expect(await getSite(visitor)).toMatchObject({
+  expect(await getSite()).toMatchObject({
     name: 'Quorum',
     tagline: '',
     logoVersion: null,
     board: { votesEach: 3 },
   })
-  expect((await getSiteTexts(visitor)).about).toEqual({ markdown: '', tree: { type: 'root', children: [] } })
-  expect((await getSite(visitor)).board).toMatchObject({ votesEach: 3, ladder: [300, 180, 120] })
-  expect(await getLogo(visitor)).toBeNull()
+  expect((await getSiteTexts()).about).toEqual({ markdown: '', tree: { type: 'root', children: [] } })
+  expect((await getSite()).board).toMatchObject({ votesEach: 3, ladder: [300, 180, 120] })
+  expect(await getLogo()).toBeNull()
   expect(await saveLogo(organizer, png)).toMatchObject({ failure: { code: 'no-site' } })
 })
 
 it('saves the settings', async () => {
   expect(await saveSiteSettings(organizer, settings)).toMatchObject({ ok: true })
   expect(await saveSiteSettings(organizer, { ...settings, revision: 1, tagline: 'Again' })).toMatchObject({ ok: true })
-  expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', tagline: 'Again', board: { votesEach: 5 } })
-  expect((await getSiteTexts(visitor)).about.tree.children).toMatchObject([{ tagName: 'p' }])
-  expect((await getSite(visitor)).board).toMatchObject({ votesEach: 5, admission: 'members' })
+  expect(await getSite()).toMatchObject({ name: 'Tea Chat', tagline: 'Again', board: { votesEach: 5 } })
+  expect((await getSiteTexts()).about.tree.children).toMatchObject([{ tagName: 'p' }])
+  expect((await getSite()).board).toMatchObject({ votesEach: 5, admission: 'members' })
 })
 
 it('joins the first timebox and its extensions, and can leave thumb votes open', async () => {
-  const { revision } = await getSite(visitor)
+  const { revision } = await getSite()
   const typed = { revision, name: 'Tea Chat', timeZone: 'Europe/Berlin', ladder: '5', romanVoteSeconds: '30' }
   expect(await saveSiteSettings(organizer, siteSettings.parse({ ...typed, extensions: '3, 2' }))).toMatchObject({
     ok: true,
   })
-  expect((await getSite(visitor)).board).toMatchObject({ ladder: [300, 180, 120], romanVoteSeconds: 30 })
+  expect((await getSite()).board).toMatchObject({ ladder: [300, 180, 120], romanVoteSeconds: 30 })
   const open = siteSettings.parse({ ...typed, revision: revision + 1, extensions: '', noThumbLimit: 'on' })
   expect(await saveSiteSettings(organizer, open)).toMatchObject({ ok: true })
-  expect((await getSite(visitor)).board).toMatchObject({ ladder: [300], romanVoteSeconds: 0 })
+  expect((await getSite()).board).toMatchObject({ ladder: [300], romanVoteSeconds: 0 })
 })
 
 it('removes the contact address if it is left empty', async () => {
   await saveSiteSettings(organizer, { ...settings, contactEmail: 'hello@example.org' })
   await saveSiteSettings(organizer, { ...settings, revision: 1 })
-  expect((await getSite(visitor)).contactEmail).toBeNull()
+  expect((await getSite()).contactEmail).toBeNull()
 })
 
 it('is for organizers only', async () => {
@@ -95,14 +95,14 @@ it('refuses to replace or remove a logo that the organizer has not seen', async 
 it('serves each logo under a versioned URL', async () => {
   await saveSiteSettings(organizer, settings)
   await saveLogo(organizer, png)
-  const first = await getLogo(visitor)
+  const first = await getLogo()
   expect(first).toMatchObject({ type: 'image/png', version: 1 })
   expect([...(first?.bytes ?? [])]).toEqual([...png])
   await saveLogo(organizer, png)
-  expect((await getSite(visitor)).logoVersion).toBe(2)
+  expect((await getSite()).logoVersion).toBe(2)
   await removeLogo(organizer)
-  expect((await getSite(visitor)).logoVersion).toBeNull()
-  expect(await getLogo(visitor)).toBeNull()
+  expect((await getSite()).logoVersion).toBeNull()
+  expect(await getLogo()).toBeNull()
 })
 
 it('refuses a save based on an outdated revision', async () => {
@@ -112,5 +112,5 @@ it('refuses a save based on an outdated revision', async () => {
   )
   expect(both.filter((saved) => saved.ok)).toHaveLength(1)
   expect(both.find((saved) => !saved.ok)).toMatchObject({ failure: { code: 'edited-meanwhile' } })
-  expect(await getSite(visitor)).toMatchObject({ revision: 2 })
+  expect(await getSite()).toMatchObject({ revision: 2 })
 })

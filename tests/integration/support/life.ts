@@ -1,7 +1,7 @@
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { requestSignIn } from '#domains/people/commands'
 import { submitConductReport } from '#domains/people/conduct-reports'
-import { type Member, visitor } from '#lib/auth/actor'
+import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { saveFormDraft } from '#lib/http/form-drafts'
 import { newId } from '#lib/ids'
@@ -34,7 +34,7 @@ export async function aLife() {
   const offer = { kind: 'host', name: ana.name, email: ana.email, answers: { room: 'At home' } }
   await db().offer.create({ data: { id: newId(), ...offer } })
   await db().offer.create({ data: { id: newId(), ...offer, name: 'Bo', email: bo.email, answeredById: ana.id } })
-  valued(await submitConductReport(visitor, { what: 'Something', contact: ana.email }))
+  valued(await submitConductReport({ what: 'Something', contact: ana.email }))
   await saveFormDraft('b', 'rsvp', {
     values: { email: ana.email },
     failure: { kind: 'invalid', code: 'invalid', message: 'x' },

@@ -82,7 +82,7 @@ const remaining = (world: World, names: Map<string, unknown>) =>
 
 async function* ratings(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const { rated } = meetingOf(world, event)
-  const count = (await getEventRatings(world.organizer, event.id))?.count ?? 0
+  const count = (await getEventRatings(event.id))?.count ?? 0
   if (count > rated.size || count < remaining(world, rated))
     yield new Breach(
       'Agreement: each person rates once',
@@ -93,7 +93,7 @@ async function* ratings(world: World, event: StoredEvent): AsyncIterable<Breach>
 async function* privacy(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const chosen = meetingOf(world, event)
   if (!chosen.chathamHouse && !chosen.notesHidden) return
-  const shown = await getPrivacy(visitor, event.id)
+  const shown = await getPrivacy(event.id)
   for (const setting of ['chathamHouse', 'notesHidden'] as const)
     if (shown[setting] !== chosen[setting])
       yield new Breach(

@@ -1,5 +1,4 @@
 import { getGuestNames } from '#domains/events/guests/queries'
-import { visitor } from '#lib/auth/actor'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { choseToBeNamed, meetingOf } from '#tests/season/meetings'
@@ -10,7 +9,7 @@ export async function* shownNames({ world }: Evidence): AsyncIterable<Breach> {
   for (const event of world.events.filter(({ rsvps }) => rsvps.length > 0)) {
     const willing = world.people.filter((person) => choseToBeNamed(meetingOf(world, event), person))
 
-    for (const name of await getGuestNames(visitor, event.id))
+    for (const name of await getGuestNames(event.id))
       if (!willing.some((person) => person.name === name))
         yield new Breach('Names: a page names only those who chose it', `${name} at ${labelOf(event)}`)
   }

@@ -5,7 +5,7 @@ import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { getAddressChangePageData } from '#domains/people/account/queries'
-import { currentActor, currentFormDraft } from '#lib/http/current-request'
+import { currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -15,7 +15,7 @@ export const generateMetadata = (): Metadata => ({ title: t('Change your email a
 export default async function AddressPage({ params, searchParams }: PageProps<'/address/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getAddressChangePageData(await currentActor(), token)
+  const link = await getAddressChangePageData(token)
   const draft = await currentFormDraft('address-change', (await searchParams).draft)
   if (!link)
     return (

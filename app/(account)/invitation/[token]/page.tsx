@@ -57,8 +57,8 @@ export default async function InvitationPage({
   const [site, gathering, lastTime, waiting, draft] = await Promise.all([
     currentSite(),
     getTopicsAndGuests(actor, event.id),
-    over ? null : getPreviousEventHighlights(actor, event.id),
-    showsTopics && !over ? getCarryOverTopicTitles(actor, event.id) : [],
+    over ? null : getPreviousEventHighlights(event.id),
+    showsTopics && !over ? getCarryOverTopicTitles(event.id) : [],
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
@@ -116,7 +116,7 @@ export default async function InvitationPage({
         <WithList rows={event.with} />
         {event.summary ? (
           <Section title={t('About this event')}>
-            <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
+            <Markdown tree={await resolveLinks(event.summaryTree, { source: `event:${event.id}` })} />
           </Section>
         ) : null}
         {showsTopics ? (

@@ -11,7 +11,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getNotesRequestPageData } from '#domains/notes/emails/email-requests'
-import { currentActor, currentFormDraft } from '#lib/http/current-request'
+import { currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -25,7 +25,7 @@ export default async function NotesRequestPage({
 }: PageProps<'/notes-request/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getNotesRequestPageData(await currentActor(), token)
+  const link = await getNotesRequestPageData(token)
   if (!link)
     return brokenLinkPage({
       lead: t('Links work for 7 days. You can read published notes on the event’s page.'),

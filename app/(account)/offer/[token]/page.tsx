@@ -11,7 +11,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getOfferConfirmationPageData } from '#domains/people/offers/queries'
 import { offerFormFor } from '#domains/people/offers/view-forms'
-import { currentActor, currentFormDraft } from '#lib/http/current-request'
+import { currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -22,7 +22,7 @@ export const generateMetadata = (): Metadata => ({ title: t('Your offer') })
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const offer = await getOfferConfirmationPageData(await currentActor(), token)
+  const offer = await getOfferConfirmationPageData(token)
   if (!offer)
     return brokenLinkPage({
       lead: t('Links work for 7 days, and part of this one may be missing. You can send your offer again.'),

@@ -29,11 +29,11 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const draft = await currentFormDraft('rsvp-link', draftId)
 
   // Only a guest with a seat has `access`.
-  const access = await getJoinDetailsByRsvpLink(actor, link)
-  const directions = access ? await getDirections(actor, eventForViewer) : ''
-  const calendarLinks = past ? null : await getAddToCalendarLinks(actor, link)
-  const venuePhoto = access && !isOutsider ? await getVenuePhoto(actor, eventForViewer) : null
-  const ticket = access && eventForViewer.mode !== 'online' ? await loadTicket(actor, link) : null
+  const access = await getJoinDetailsByRsvpLink(link)
+  const directions = access ? await getDirections(eventForViewer) : ''
+  const calendarLinks = past ? null : await getAddToCalendarLinks(link)
+  const venuePhoto = access && !isOutsider ? await getVenuePhoto(eventForViewer) : null
+  const ticket = access && eventForViewer.mode !== 'online' ? await loadTicket(link) : null
 
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
   const join = await loadJoinOption(actor, link)
@@ -65,10 +65,10 @@ async function loadTopicsToCarryOver(actor: Actor, { event, state, personId, may
 }
 
 /** The QR code of a guest with a seat in person. */
-async function loadTicket(actor: Actor, { event, personId }: RsvpLinkView) {
+async function loadTicket({ event, personId }: RsvpLinkView) {
   if (personId === null) return null
 
-  return { address: env().siteUrl + paths.organizeDoor(event.id, personId), folded: !(await getUsesCheckIn(actor)) }
+  return { address: env().siteUrl + paths.organizeDoor(event.id, personId), folded: !(await getUsesCheckIn()) }
 }
 
 async function loadJoinOption(

@@ -13,7 +13,7 @@ import { getSignInRequest } from '#domains/people/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
-import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/http/current-request'
+import { currentBrowserHash, currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -24,7 +24,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
   setTokenPagePrivacyHeaders()
   const { request, draft: draftId } = await searchParams
   const browser = await currentBrowserHash()
-  const open = await getSignInRequest(await currentActor(), request, browser)
+  const open = await getSignInRequest(request, browser)
   const draft = await currentFormDraft('sign-in-code', draftId)
   const site = await currentSite()
 

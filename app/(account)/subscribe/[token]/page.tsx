@@ -30,7 +30,7 @@ export default async function ConfirmPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const [link, site] = await Promise.all([getSubscribePageData(actor, token), currentSite()])
+  const [link, site] = await Promise.all([getSubscribePageData(token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: t('Links work for 7 days. Sign up again to get a new one.'),
@@ -38,7 +38,7 @@ export default async function ConfirmPage({
       next: { href: paths.subscribe(), label: t('Sign up again') },
     })
 
-  const next = await getNextEventForSubscriber(actor, link.email)
+  const next = await getNextEventForSubscriber(link.email)
   const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   const email = <strong className="wrap-anywhere">{link.email}</strong>
   return (

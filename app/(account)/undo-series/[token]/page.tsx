@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { getUndoSeriesPageData } from '#domains/events/rsvp/undo-series-booking'
-import { currentActor, currentFormDraft } from '#lib/http/current-request'
+import { currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -22,7 +22,7 @@ export default async function UndoSeriesPage({
 }: PageProps<'/undo-series/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const booking = await getUndoSeriesPageData(await currentActor(), token)
+  const booking = await getUndoSeriesPageData(token)
   if (!booking)
     return brokenLinkPage({
       lead: t('You can change your series and RSVPs in Settings.'),

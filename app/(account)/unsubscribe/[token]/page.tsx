@@ -5,7 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
 import { getUnsubscribePageData } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
-import { currentActor, currentFormDraft } from '#lib/http/current-request'
+import { currentFormDraft } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -19,7 +19,7 @@ export default async function UnsubscribePage({
 }: PageProps<'/unsubscribe/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const [link, site] = await Promise.all([getUnsubscribePageData(await currentActor(), token), currentSite()])
+  const [link, site] = await Promise.all([getUnsubscribePageData(token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: t('Part of it may be missing. Open it from the email again, or copy the whole address.'),

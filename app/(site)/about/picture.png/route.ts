@@ -1,10 +1,9 @@
 import { linkPreviewResponse } from '#app/link-preview-response'
 import { sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { handleErrors } from '#lib/http/handler/handle-json-route'
 
 /** The link preview image of pages that have none of their own: the site's name and tagline, without a date. */
 export const GET = handleErrors(async (request: Request) =>
-  linkPreviewResponse(request, sitePreviewContent(await getSite(visitor), null), null),
+  linkPreviewResponse(request, sitePreviewContent(await getSite(), null), null),
 )

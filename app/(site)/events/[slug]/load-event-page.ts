@@ -58,13 +58,13 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     resendDraft: currentFormDraft('rsvp-again', query.draft),
     rsvpLink: getMyRsvpLink(actor, event),
     access: loadAccess(actor, event),
-    directions: over ? '' : getDirections(actor, eventForViewer),
-    venuePhoto: over ? null : getVenuePhoto(actor, eventForViewer),
+    directions: over ? '' : getDirections(eventForViewer),
+    venuePhoto: over ? null : getVenuePhoto(eventForViewer),
     roles: getEventRoles(actor, event.id),
     undo: over ? null : getMyUndoCancelPreview(actor, event),
     declined: over || event.mine ? null : getOwnDecline(actor, event.id),
     talks: getPublicTalkTopics(actor, stored),
-    fromEarlierEvents: over || event.hasNotes ? null : getCarryOversAndLastHighlights(actor, event.id),
+    fromEarlierEvents: over || event.hasNotes ? null : getCarryOversAndLastHighlights(event.id),
   })
 
   // A cookie may remember a guest's RSVP. Ignore it right after the RSVP form was sent, to show the form's result.
@@ -78,7 +78,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const sentTo = query.sent ? await currentSentForm(sentForm) : null
   const mailbox = env().mode === 'local' ? paths.localMail() : null
 
-  const summary = event.summary ? await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` }) : null
+  const summary = event.summary ? await resolveLinks(event.summaryTree, { source: `event:${event.id}` }) : null
 
   return {
     ...loaded,

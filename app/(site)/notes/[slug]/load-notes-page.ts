@@ -20,22 +20,22 @@ export async function loadNotesPage(actor: Actor, notes: NotesView, event: Event
   const day = localDateOf(new Date(event.startsAt), event.timeZone)
 
   const { text, ...loaded } = await inParallel({
-    others: getOtherDiscussions(actor, { id: event.id, day }, notes.tree),
-    text: loadText(actor, notes, backlinksPage),
-    summary: event.summary ? resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` }) : null,
+    others: getOtherDiscussions({ id: event.id, day }, notes.tree),
+    text: loadText(notes, backlinksPage),
+    summary: event.summary ? resolveLinks(event.summaryTree, { source: `event:${event.id}` }) : null,
     site: currentSite(),
-    privacy: getPrivacy(actor, event.id),
+    privacy: getPrivacy(event.id),
     roles: getEventRoles(actor, event.id),
     talks: getPublicTalkTopics(actor, event),
-    neighbors: getNeighborMeetings(actor, event.id),
+    neighbors: getNeighborMeetings(event.id),
     nextEvent: getNextEvent(actor),
   })
 
   return { ...loaded, ...text, actor, notes, event, day }
 }
 
-async function loadText(actor: Actor, notes: NotesView, backlinksPage: number) {
-  const { tree, backlinks } = await getNotesWithResolvedLinks(actor, notes, backlinksPage)
+async function loadText(notes: NotesView, backlinksPage: number) {
+  const { tree, backlinks } = await getNotesWithResolvedLinks(notes, backlinksPage)
 
-  return { backlinks, tree: await addLinksToLibraryEntries(actor, tree) }
+  return { backlinks, tree: await addLinksToLibraryEntries(tree) }
 }

@@ -44,13 +44,12 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 }
 
 export default async function EntryPage({ params, searchParams }: Props): Promise<ReactNode> {
-  const actor = await currentActor()
   const entry = await getCachedEntry((await params).slug)
   if (!entry) return notFoundPage(t('We can’t find that page in our library. It may have been taken down.'))
   const { kind, title, description, author, day, words, status, tree, ideas, sources, newer, older } = entry
   const [next, backlinks] = await Promise.all([
-    ideas.length > 0 ? getNextEventAcceptingTopics(actor) : null,
-    getBacklinks(actor, { kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
+    ideas.length > 0 ? getNextEventAcceptingTopics() : null,
+    getBacklinks({ kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
   ])
   const facts = [
     entryKinds()[kind],

@@ -22,7 +22,7 @@ import { t } from '#lib/translation/t'
 type Props = PageProps<'/tags/[tag]'>
 
 // Cached, because metadata and page both need the tag.
-const getCachedTag = cache(async (name: string) => getTag(await currentActor(), decodePathParam(name)))
+const getCachedTag = cache(async (name: string) => getTag(decodePathParam(name)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const tag = await getCachedTag((await params).tag)
@@ -39,11 +39,11 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
   const asked = (await params).tag
   const tag = await getCachedTag(asked)
   // Both redirects are temporary, because a former name can come into use again.
-  if (!tag && (await getIsDeletedTag(actor, decodePathParam(asked)))) redirect(paths.tags())
+  if (!tag && (await getIsDeletedTag(decodePathParam(asked)))) redirect(paths.tags())
   if (!tag) return notFoundPage(t('Nothing in our library has that tag.'))
   if (tag.isByFormerName) redirect(paths.tag(tag.key))
 
-  const { discussions, shelves } = await getTagPage(actor, tag)
+  const { discussions, shelves } = await getTagPage(tag)
   const mayEdit = mayEditLibrary(actor)
   return (
     <Page width={tag.stage ? 'wide' : 'text'}>

@@ -7,10 +7,6 @@ import { runActionAs } from '#lib/http/run-server-action'
 /** Creates an event as a draft. */
 export const POST = handle(createEvent, ({ actor, body: { copyOf, ...event } }) =>
   runActionAs(actor, async (organizer) =>
-    commands.createEvent(
-      organizer,
-      { ...event, timeZone: event.timeZone ?? (await getSite(organizer)).timeZone },
-      copyOf,
-    ),
+    commands.createEvent(organizer, { ...event, timeZone: event.timeZone ?? (await getSite()).timeZone }, copyOf),
   ),
 )

@@ -32,8 +32,8 @@ export async function stepDown(_before: FormState, form: FormData): Promise<Form
   return runForm(form, handoverBody, {
     command: (actor, { personId, ...handover }) => setRole(actor, { personId, role: 'member', handover }),
     done: ({ personId }, _value, { then }) => redirectAfterRoleChange(personId, 'member', then === 'delete'),
-    stale: async (actor) => {
-      const { hosts, contactEmail, revision } = await getSite(actor)
+    stale: async () => {
+      const { hosts, contactEmail, revision } = await getSite()
       return {
         fields: {
           hosts: [hosts ? t('The saved host is: {hosts}.', { hosts }) : t('The saved host is: none.')],

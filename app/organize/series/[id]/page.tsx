@@ -76,7 +76,7 @@ export default async function SeriesPage({
       {activity === 'on-break' ? (
         <ResumeNotice
           seriesId={id}
-          nextDates={await previewResume(actor, series)}
+          nextDates={await previewResume(series)}
           hasCanceledDates={series.dates.some(({ event }) => event?.status === 'cancelled')}
           resume={resume}
         />

@@ -4,7 +4,6 @@ import { findSeries } from '#domains/events/recurrence/store'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -21,7 +20,7 @@ export const quietSeriesMails: Pick<MailTemplates, 'series-quiet'> = {
     const url = env().siteUrl + paths.stillMeeting(stillMeetingToken(seriesId, series.quietSince, organizer))
     return renderMail(
       eventMailSubjectOf(t('Are you still meeting?'), { title: seriesName(series.title) }),
-      await getSite(visitor),
+      await getSite(),
       [
         { text: quietSeriesText() },
         { link: { label: t('Carry on or take a break'), url } },

@@ -31,7 +31,7 @@ export async function previewBreak(actor: Actor, seriesId: string): Promise<Brea
 }
 
 /** The dates that a series has after Resume, in words, soonest first. The caller must have checked that the actor is an organizer. */
-export async function previewResume(actor: Actor, series: Series): Promise<string[]> {
+export async function previewResume(series: Series): Promise<string[]> {
   const now = new Date()
   const restored = new Map((await planResume(db(), series, now)).map((change) => [change.event.id, change]))
   const events = (await listOccurrences(db(), series.id)).map((event) => {
@@ -44,7 +44,7 @@ export async function previewResume(actor: Actor, series: Series): Promise<strin
     .flatMap((date) => upcomingStartAndEndOf(series, date, now) ?? [])
     .map((day) => ({ ...day, timeZone: series.timeZone, mode: series.mode }))
 
-  const { hourCycle } = await getSite(actor)
+  const { hourCycle } = await getSite()
   return [...kept, ...added]
     .sort((one, other) => +one.startsAt - +other.startsAt)
     .map((date) => formatEventTime({ ...date, hasTime: true }, hourCycle))
@@ -63,6 +63,6 @@ export async function getQuietSeries(actor: Actor): Promise<QuietSeries[]> {
 }
 
 /** Whether a series takes a break. Visitors are told while no event is upcoming. */
-export async function getIsOnBreak(_actor: Actor): Promise<boolean> {
+export async function getIsOnBreak(): Promise<boolean> {
   return (await listSeriesWith('breakSince')).some((series) => activityOf(series, new Date()) === 'on-break')
 }

@@ -7,7 +7,6 @@ import type { EventMode } from '#domains/events/schema'
 import { notesReplaceEventPage, placeLabel } from '#domains/events/view'
 import { findCalendarOwner } from '#domains/people/account/personal-calendar-url'
 import { getSite, siteNameWithSampleSuffix } from '#domains/site/queries'
-import type { Actor } from '#lib/auth/actor'
 import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
@@ -19,19 +18,19 @@ import { t } from '#lib/translation/t'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries.ts'
 
 /** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */
-export async function getPublicCalendar(actor: Actor): Promise<string> {
-  const [site, events] = await Promise.all([getSite(actor), listPublicEvents(calendarFeedDateRange(new Date()))])
+export async function getPublicCalendar(): Promise<string> {
+  const [site, events] = await Promise.all([getSite(), listPublicEvents(calendarFeedDateRange(new Date()))])
   const name = siteNameWithSampleSuffix(site)
   const entries = events.map((event) => feedEntryOf(event, name, { sequence: event.sequence }))
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
 /** A person's RSVPs and the events they moderate, as a private iCalendar feed with join links. Null for a bad token. */
-export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
+export async function getPersonalCalendarFeed(token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
   const [{ name }, events] = await Promise.all([
-    getSite(actor),
+    getSite(),
     listPersonalCalendarEvents(owner.personId, calendarFeedDateRange(new Date())),
   ])
   return toCalendarFeed(
@@ -94,8 +93,8 @@ function personalFeedEntryOf(event: OwnEvent, community: string, givesSeat: bool
 export type EventNews = { id: string; url: string; title: string; text: string; updatedAt: Date }
 
 /** Public events for news feeds, most recently changed first. */
-export async function getEventNewsFeedItems(actor: Actor, limit: number): Promise<EventNews[]> {
-  const [{ hourCycle }, events] = await Promise.all([getSite(actor), listRecentlyChangedEvents(limit)])
+export async function getEventNewsFeedItems(limit: number): Promise<EventNews[]> {
+  const [{ hourCycle }, events] = await Promise.all([getSite(), listRecentlyChangedEvents(limit)])
   return events.map((event) => newsItemOf(event, hourCycle, new Date()))
 }
 
@@ -115,7 +114,7 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
   }
 }
 
-export async function getEventSitemapEntries(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
+export async function getEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
   return listEventSitemapEntries()
 }
 

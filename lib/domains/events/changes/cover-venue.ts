@@ -31,7 +31,7 @@ export async function getCoverAndVenue(
   place: string | null | undefined,
 ): Promise<SavedCoverAndVenue> {
   const cover = owner && (await getCoverForForm(actor, owner))
-  const [venue, photo] = place ? [await getVenue(actor, place), await getVenuePhoto(actor, { place })] : [null, null]
+  const [venue, photo] = place ? [await getVenue(actor, place), await getVenuePhoto({ place })] : [null, null]
   const texts = Object.entries({
     coverAlt: cover?.alt,
     photoAlt: photo?.alt,

@@ -12,7 +12,6 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, type MailLink, renderMail } from '#domains/mail/render-html-and-text'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { perLanguage } from '#lib/language'
@@ -61,7 +60,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
     const invitee = await readInviteeButtonAndFooter(event, to)
     if (!invitee) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     if (news === 'changed' && !changes) return null
     const [subject, opening] = openings()[news]

@@ -28,7 +28,6 @@ import type {
 import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { readUnsentMails } from '#domains/mail/store-unsent'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -108,7 +107,7 @@ export const changeMails: Pick<
     if (rsvp?.event.status !== 'cancelled' || isOver(rsvp.event)) return null
     if (sequence !== null && rsvp.sequence !== sequence) return null
     const { event } = rsvp
-    const site = await getSite(visitor)
+    const site = await getSite()
     const mail = renderMail(
       eventMailSubjectOf(t('Canceled'), event),
       site,
@@ -126,7 +125,7 @@ export const changeMails: Pick<
   'event-deleted': async ({ title }) =>
     renderMail(
       eventMailSubjectOf(t('Canceled'), { title }),
-      await getSite(visitor),
+      await getSite(),
       [{ news: [deletedEventText(title)] }, upcomingEventsButton()],
       roleFooterReason(),
     ),
@@ -134,7 +133,7 @@ export const changeMails: Pick<
     const found = await findRoleHolderWithoutSeat(eventId, to)
     if (!found || isOver(found.event) || (found.event.status === 'published') === (news === 'cancelled')) return null
     const { event, roles, invited } = found
-    const site = await getSite(visitor)
+    const site = await getSite()
     if (news === 'cancelled') {
       const [subject, text] =
         event.status === 'draft'
@@ -221,7 +220,7 @@ export async function mergedSeriesMail(
   const deleted = parts.find((part) => part.kind === 'event-deleted')?.payload
   if (!first) return deleted ? templates['event-deleted'](deleted, to) : null
   if (current.length === 1 && !deleted) return first.mail
-  const site = await getSite(visitor)
+  const site = await getSite()
   const isCancelled = first.event.status === 'cancelled'
   const isNew = first.part.kind === 'moderator-chosen' || first.part.kind === 'event-role-assigned'
   const [subject, opening] = isCancelled

@@ -10,7 +10,7 @@ export async function describeStartsInGuestZones(
   events: readonly { id: string; startsAt: Date; timeZone: string }[],
 ): Promise<LocalStartSummary[]> {
   if (events.length === 0 || !mayEditEvents(actor)) return []
-  const [zones, { hourCycle }] = await Promise.all([countGuestsByTimeZone(events.map(({ id }) => id)), getSite(actor)])
+  const [zones, { hourCycle }] = await Promise.all([countGuestsByTimeZone(events.map(({ id }) => id)), getSite()])
   return describeStartsForGuests(
     events.map((event) => ({ ...event, zones: zones.get(event.id) ?? [] })),
     hourCycle,

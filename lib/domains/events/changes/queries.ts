@@ -20,7 +20,7 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
     ({ before, after, notices }) => notices.length > 0 && +eventAsGuestsLastSawIt(before).startsAt !== +after.startsAt,
   )
   return {
-    confirmation: describeChangesToConfirm(plans, (await getSite(actor)).hourCycle),
+    confirmation: describeChangesToConfirm(plans, (await getSite()).hourCycle),
     newStarts: await describeStartsInGuestZones(
       actor,
       moved.map(({ after }) => after),
@@ -54,7 +54,7 @@ export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Prom
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }
-  return ok({ ...describeChangesToConfirm([plan], (await getSite(actor)).hourCycle), didNotHappen: plan.didNotHappen })
+  return ok({ ...describeChangesToConfirm([plan], (await getSite()).hourCycle), didNotHappen: plan.didNotHappen })
 }
 
 /** The emails about an event that were dropped because they were out of date, by kind. For organizers. */

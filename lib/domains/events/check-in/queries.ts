@@ -45,6 +45,6 @@ export async function getWalkIns(actor: Actor, eventId: string): Promise<{ name:
 }
 
 /** Whether guests should expect to show their QR code at the door. Anyone may know. */
-export async function getUsesCheckIn(_actor: Actor): Promise<boolean> {
+export async function getUsesCheckIn(): Promise<boolean> {
   return communityUsesCheckIn()
 }

@@ -6,7 +6,6 @@ import { renderMail } from '#domains/mail/render-html-and-text'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { hasUnsubscribed } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { t } from '#lib/translation/t'
 
@@ -15,7 +14,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
   'guest-asked': async ({ requestId, source, message }, to) => {
     const event = (await findRsvpRequestForMail(requestId))?.event
     if (!event || !isPublishedAndUpcoming(event, new Date()) || (await hasUnsubscribed(db(), to))) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       eventMailSubjectOf(t('You’re invited'), event),
       site,

@@ -65,7 +65,7 @@ export async function getRsvpsOfPerson(actor: Actor, personId: string): Promise<
 const maxNames = 500
 
 /** The public names of guests who agreed to be named. Empty once the event is over or canceled. */
-export async function getGuestNames(_actor: Actor, eventId: string): Promise<string[]> {
+export async function getGuestNames(eventId: string): Promise<string[]> {
   return listPublicGuestNames(eventId, maxNames)
 }
 

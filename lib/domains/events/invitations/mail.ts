@@ -14,7 +14,6 @@ import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-temp
 import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { makeToken, type TokenScope } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -85,7 +84,7 @@ async function renderInvitation(
   teaser: MailBlock[],
   { subject, answers, last, why }: PersonalParts,
 ): Promise<RenderedMail> {
-  const site = await getSite(visitor)
+  const site = await getSite()
   const { siteUrl } = env()
   const profiles = withRowsOf(event).map((row) => ({
     ...row,

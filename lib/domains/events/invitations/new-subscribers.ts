@@ -1,7 +1,6 @@
 import { readEventById } from '#domains/events/lists/store'
 import type { EventPageView } from '#domains/events/view'
 import { enqueueMail } from '#domains/mail/outbox'
-import type { Actor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { invitationToken } from './mail.ts'
@@ -42,7 +41,6 @@ const personalLinkMs = 30 * 60_000
  * @param email - the caller must have checked that the viewer has an emailed link of this address
  */
 export async function getNextEventForSubscriber(
-  _actor: Actor,
   email: string,
 ): Promise<{ event: EventPageView; seatPath: string } | null> {
   const subscription = await db().subscription.findUnique({ where: { email, endedAt: null } })

@@ -5,7 +5,6 @@ import { findEvent } from '#domains/events/store'
 import { formatShortPlace } from '#domains/events/view'
 import { getSite } from '#domains/site/queries'
 import type { Actor } from '#lib/auth/actor'
-import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
@@ -18,7 +17,7 @@ import { checkMayAnnounceEvent } from './rules.ts'
 export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
   if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
-  const { hourCycle } = await getSite(visitor)
+  const { hourCycle } = await getSite()
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle)
   const where = formatShortPlace({ ...event, mode: event.mode as EventMode })
   return [

@@ -52,7 +52,7 @@ export async function getPublicEventById(id: string): Promise<EventPageView | nu
 }
 
 /** The next published events, soonest first, including any that is in progress. */
-export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<EventView[]> {
+export async function getUpcomingEvents(limit: number): Promise<EventView[]> {
   return rows.listEventsAfter(
     { id: '00000000-0000-0000-0000-000000000000', startsAt: new Date(0).toISOString() },
     limit,
@@ -60,7 +60,7 @@ export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<E
 }
 
 /** Upcoming events after this one, soonest first, for the home page. */
-export async function getUpcomingEventsAfter(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
+export async function getUpcomingEventsAfter(after: EventView, limit: number): Promise<EventView[]> {
   return rows.listEventsAfter(after, limit)
 }
 

@@ -24,7 +24,6 @@ import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findImportSource } from '#domains/people/subscriptions/store'
 import { getSite, type SiteView } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -205,7 +204,7 @@ export async function calendarInvitationMail(
   if (rsvp?.status !== 'going' || rsvp.sequence !== sequence || rsvp.event.status !== 'published') return null
   const { event, plusOnes } = rsvp
   if (isOver(event)) return null
-  const site = await getSite(visitor)
+  const site = await getSite()
   const link = manageRsvpUrl(rsvp)
   const joinUrl = personalMeetingUrlOf(rsvp)
   const mail = renderMail(

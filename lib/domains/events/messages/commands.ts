@@ -71,7 +71,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
   const text = renderMarkdown(input.markdown)
   if (!text.ok) return wrongField('markdown', text.failure.message)
   const { markdown, tree } = text.value
-  const site = await getSite(actor)
+  const site = await getSite()
 
   return runTransactionOrRollBack(async (tx) => {
     const seats = eventId ? await lockSeats(tx, eventId) : { event: null }

@@ -25,7 +25,6 @@ import { findPersonByEmail } from '#domains/people/person/store'
 import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { hasUnsubscribed } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -128,7 +127,7 @@ async function messageMail(
   recipient: RecipientParts,
   teaser: TopicTeaser,
 ): Promise<RenderedMail> {
-  const site = await getSite(visitor)
+  const site = await getSite()
   const listsTopics = event && message.audience.includes('unanswered') && takesNewRsvps(event, new Date())
 
   const mail = renderMail(

@@ -94,7 +94,7 @@ export async function getMessage(
   const counts = await countAudiences(eventId)
   const tag = message && audienceFilterOf(message.audience, 'tag')
   const tags = await store.countRecipientsByTag()
-  const { timeZone } = event ?? (await getSite(actor))
+  const { timeZone } = event ?? (await getSite())
   const sendAt = message?.sendAt
   return ok({
     event,

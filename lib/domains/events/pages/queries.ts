@@ -83,7 +83,7 @@ export async function getEventIcsFile(
 ): Promise<{ method: 'REQUEST' | 'PUBLISH'; text: string } | null> {
   const event = await findEventBySlug(slug)
   if (!event || !isPublicEvent(event)) return null
-  const { name } = await getSite(actor)
+  const { name } = await getSite()
   const rsvp = event.status === 'published' ? await findSeatedRsvp(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
   return {
@@ -93,11 +93,11 @@ export async function getEventIcsFile(
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */
-export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): Promise<AddToCalendarLinks | null> {
+export async function getAddToCalendarLinks(link: RsvpLinkView): Promise<AddToCalendarLinks | null> {
   if (link.state !== 'going' || link.personId === null || link.event.status !== 'published') return null
   const seat = await findRsvp(db(), link.event.id, link.personId)
   const rsvp = seat && (await findRsvpForMail(seat.id, link.email))
-  return rsvp && addToCalendarLinksOf({ ...rsvp, givesSeat: link.givesSeat }, (await getSite(actor)).name)
+  return rsvp && addToCalendarLinksOf({ ...rsvp, givesSeat: link.givesSeat }, (await getSite()).name)
 }
 
 /** The RSVP of the token's owner, or else of the signed-in member. Null unless that RSVP has a seat. */
@@ -285,7 +285,7 @@ async function visibleHeldTopicsOf(
   if (!rsvp?.heldTopics.length) return []
   if (isSignedInAs(actor, rsvp.personId)) return rsvp.heldTopics
 
-  const settings = (await db().board.findUnique({ where: { id: event.id } })) ?? (await getSite(actor)).board
+  const settings = (await db().board.findUnique({ where: { id: event.id } })) ?? (await getSite()).board
   const hidesAuthors = event.chathamHouse || settings.authorsHidden || settings.topicsHidden
   return rsvp.heldTopics.map((title) => (hidesAuthors ? null : title))
 }

@@ -16,7 +16,7 @@ export async function getCoverForForm(actor: Actor, owner: CoverOwner): Promise<
   return mayEditEvents(actor) ? store.readCover(owner, 'form') : null
 }
 
-export async function getVenuePhoto(_actor: Actor, event: { place: string | null }): Promise<PictureView | null> {
+export async function getVenuePhoto(event: { place: string | null }): Promise<PictureView | null> {
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 

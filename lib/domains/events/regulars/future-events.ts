@@ -3,7 +3,6 @@ import { personBlockedError } from '#domains/people/person/rules'
 import { lockPerson } from '#domains/people/person/store'
 import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
 import { hasUnsubscribed } from '#domains/people/subscriptions/store'
-import type { Actor } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -30,11 +29,7 @@ export type FutureEventsOption = { choice: FutureEventsChoice; token: string }
  * People who unsubscribed are offered nothing.
  * @param email - the caller must have checked that the viewer has a session or an emailed link of this address
  */
-export async function getFutureEventsOptions(
-  _actor: Actor,
-  eventId: string,
-  email: string,
-): Promise<FutureEventsOption[]> {
+export async function getFutureEventsOptions(eventId: string, email: string): Promise<FutureEventsOption[]> {
   const [seat] = await db().$queryRaw<({ id: string; createdAt: Date } & Record<FutureEventsChoice, boolean>)[]>`
     ${prepared} SELECT r."id", r."createdAt",
            earlier."all" = 0 AND NOT EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email") AS "invitations",

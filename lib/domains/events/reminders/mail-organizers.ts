@@ -20,7 +20,6 @@ import { type MailBlock, organizerFooter, renderMail } from '#domains/mail/rende
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { getSite } from '#domains/site/queries'
 import type { SiteView } from '#domains/site/view'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -69,7 +68,7 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
   return renderOwnEventMail(
     event,
     to,
-    await getSite(visitor),
+    await getSite(),
     t('Coming up'),
     t('Your event starts within a day, with {count, plural, one {# person} other {# people}} going so far.', {
       count: going,
@@ -83,7 +82,7 @@ export const organizerMails = (
   'organizer-invited': async (payload, to) => {
     const [event, invite] = [await findOwnEvent(payload.eventId, to), await findInvite(payload, to)]
     if (!event || !invite) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const { sequence, uid, attendee } = invite
     const mail = await (sequence === 0
       ? renderOwnEventMail(
@@ -102,7 +101,7 @@ export const organizerMails = (
   'organizer-uninvited': async (payload, to) => {
     const invite = await findInvite(payload, to)
     if (!invite) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const { attendee, uid, sequence, title, startsAt, endsAt } = invite
     const [subject, news] = await uninvitedTextsOf(payload.eventId, to)
     const mail = renderMail(
@@ -119,7 +118,7 @@ export const organizerMails = (
   'invitation-due': async ({ eventId }, to) => {
     const [event, [waiting]] = [await findEvent(eventId), await listUnannouncedEvents(db(), { eventId })]
     if (!event || !waiting?.sendsAt || !(await listOrganizerEmails(db())).includes(to)) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const count = await countAnnouncementRecipients(db(), eventId)
     const { preview } = await readMailTopics(event, teaser)
     const when = formatDeadline(waiting.sendsAt, event.timeZone, site.hourCycle, null)

@@ -6,7 +6,6 @@ import { directionsBlocks } from '#domains/events/venue/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -20,7 +19,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
     if (!found) return reminder === 'day' ? organizerReminderMail(eventId, to) : null
     if (found.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
     const { event, roles, invited } = found
-    const site = await getSite(visitor)
+    const site = await getSite()
     const url = env().siteUrl
     // Moderators need no seat, so they get the directions and the link to join here.
     const moderates = roles.includes('moderator') && !invited

@@ -22,7 +22,6 @@ import { joinOnlineInsteadBlocks } from '#domains/events/seats-and-waitlist/mail
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { dayAfter, localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
@@ -37,7 +36,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       await markReminderUnsent(rsvpId, reminder)
       return null
     }
-    const site = await getSite(visitor)
+    const site = await getSite()
     const joinUrl = personalMeetingUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await listRolesOfPersonAtEvent(event.id, rsvp.personId)

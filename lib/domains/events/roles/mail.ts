@@ -6,7 +6,6 @@ import type { MailPayloads, MailTemplates } from '#domains/mail/payload-and-temp
 import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { readPayloadsOfDroppedMails } from '#domains/mail/store-unsent'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -77,7 +76,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       if (!found || !isPublishedAndUpcoming(found.event, new Date())) return null
       const { event, personId, hasRsvp } = found
       const joinPath = await findPersonalMeetingPath(event.id, personId)
-      const site = await getSite(visitor)
+      const site = await getSite()
       const { subject, text } = roleMailTexts()[role].assigned
       const seat: MailBlock[] = hasRsvp
         ? []
@@ -107,7 +106,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const event = await findEvent(eventId)
       if (!event || !isPublishedAndUpcoming(event, new Date())) return null
       if (await store.findRoleAssignmentByEmail(eventId, role, to)) return null
-      const site = await getSite(visitor)
+      const site = await getSite()
       const { subject, text } = roleMailTexts()[role].removed
       return renderMail(
         eventMailSubjectOf(subject, event),
@@ -127,7 +126,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readEventRolesSummary))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
-      const site = await getSite(visitor)
+      const site = await getSite()
       if (more.length > 0)
         return renderMail(
           t('Roles changed at {count, plural, one {# event} other {# events}}', { count: 1 + more.length }),

@@ -9,7 +9,7 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
 import { getSite } from '#domains/site/queries'
-import { type Actor, isOrganizer, isOwnEmail, visitor } from '#lib/auth/actor'
+import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -147,7 +147,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
   'moderator-chosen': async ({ eventId, published }, to) => {
     const event = await findModeratedEvent(eventId, to)
     if (!event || event.status === 'cancelled') return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       eventMailSubjectOf(published ? t('Published') : t('You’re moderating'), event),
       site,
@@ -163,7 +163,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
   'moderator-released': async ({ eventId }, to) => {
     const event = await findEvent(eventId)
     if (!event || (await findModeratedEvent(eventId, to))) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     return renderMail(
       eventMailSubjectOf(t('You’re no longer moderating'), event),
       site,

@@ -78,7 +78,7 @@ export async function getModeration(
 const maxEventsWithOpenRoles = 20
 
 /** Upcoming events that still need people for a role. Public. */
-export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOpenRoles[]> {
+export async function getEventsWithOpenRoles(): Promise<EventWithOpenRoles[]> {
   const now = new Date()
   const events = await store.listEventsWithWantedRoles(5 * maxEventsWithOpenRoles)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {

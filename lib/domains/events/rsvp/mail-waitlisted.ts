@@ -20,7 +20,6 @@ import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { readUnsentMails } from '#domains/mail/store-unsent'
 import { getSite } from '#domains/site/queries'
 import type { SiteView } from '#domains/site/view'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -41,7 +40,7 @@ export async function waitlistedMail(payload: Payload, to: string): Promise<Rend
   if (sequence !== undefined && rsvp.sequence !== sequence) return null
 
   const { event } = rsvp
-  const site = await getSite(visitor)
+  const site = await getSite()
   const opening = openingOf(rsvp, payload, site)
 
   const mail = renderMail(

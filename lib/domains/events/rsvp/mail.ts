@@ -25,7 +25,6 @@ import * as store from '#domains/events/store'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { t } from '#lib/translation/t'
 import { waitlistedMail } from './mail-waitlisted.ts'
@@ -54,7 +53,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const event = await store.findEvent(eventId)
     if (!event) return null
 
-    const site = await getSite(visitor)
+    const site = await getSite()
     const mail = renderMail(
       eventMailSubjectOf(t('RSVP canceled'), event),
       site,
@@ -79,7 +78,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     if (!request || !isPublishedAndUpcoming(request.event, new Date())) return null
 
     const { event } = request
-    const site = await getSite(visitor)
+    const site = await getSite()
     const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
 
     return renderMail(
@@ -108,7 +107,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     if (rsvp.offeredUntil <= new Date()) return null
 
     const { event, plusOnes, wantedMode } = rsvp
-    const site = await getSite(visitor)
+    const site = await getSite()
     const zone = guestTimeZoneOf(rsvp)
     const deadline = formatDeadline(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
     const offer = seatsOpenedUpText(1 + plusOnes, wantedMode as SeatMode | null)
@@ -133,7 +132,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       return null
 
     const { event } = rsvp
-    const site = await getSite(visitor)
+    const site = await getSite()
 
     // Leave out the moderator role. In `freedRoles` it only means that the guest had volunteered and was not accepted
     // yet, so "You’re no longer moderating" would be wrong.

@@ -17,7 +17,6 @@ import { enqueueMail } from '#domains/mail/outbox'
 import type { RenderedMail } from '#domains/mail/payload-and-template-types'
 import { renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -40,7 +39,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
 export async function rsvpLinkMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
-  const site = await getSite(visitor)
+  const site = await getSite()
   const joinUrl = rsvp.status === 'going' && personalMeetingUrlOf(rsvp)
   const manage = { label: t('See or change your RSVP'), url: manageRsvpUrl(rsvp) }
   if (joinUrl && isMeetingTime(rsvp.event, new Date()))
@@ -88,7 +87,7 @@ export async function findRsvpOrRequest(
 export async function confirmDeclineMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
-  const site = await getSite(visitor)
+  const site = await getSite()
   return renderMail(
     eventMailSubjectOf(t('Confirm your “No”'), rsvp.event),
     site,

@@ -7,7 +7,6 @@ import { findRsvp } from '#domains/events/store'
 import { mayJoin } from '#domains/people/person/membership'
 import { findPerson, lockPerson } from '#domains/people/person/store'
 import { getSite } from '#domains/site/queries'
-import type { Actor } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -59,12 +58,12 @@ async function listBookedEvents(tx: Tx, { seriesId, personId, bookedAt }: Bookin
 type UndoSeriesPage = { name: string; canUndo: boolean; dates: string[] }
 
 /** What the page of an Undo link shows; null if the link no longer works. Changes nothing. */
-export async function getUndoSeriesPageData(actor: Actor, text: string): Promise<UndoSeriesPage | null> {
+export async function getUndoSeriesPageData(text: string): Promise<UndoSeriesPage | null> {
   const booking = await findBookingByToken(db(), text)
   const series = booking && (await db().series.findUnique({ where: { id: booking.seriesId } }))
   if (!series) return null
 
-  const { hourCycle } = await getSite(actor)
+  const { hourCycle } = await getSite()
   const dates = (await listBookedEvents(db(), booking))
     .filter(isPublishedEvent)
     .map((event) => formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle))

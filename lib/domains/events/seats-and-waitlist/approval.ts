@@ -4,7 +4,7 @@ import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { getSite } from '#domains/site/queries'
-import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -39,7 +39,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
   'approval-needed': async () => {
     const [first, ...others] = await listPendingApprovals()
     if (!first) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const guestListUrl = (id: string) => env().siteUrl + paths.organizeGuests(id)
     const all = others.reduce((sum, { count }) => sum + count, first.count)
     const subject = t('{count, plural, one {# RSVP to approve} other {# RSVPs to approve}}', { count: all })

@@ -83,7 +83,7 @@ async function applyVenuePhotoChange(tx: Tx, place: string, { picture, alt }: Ph
 }
 
 /** How to find the place of an event, for everyone; empty if nothing is known. */
-export async function getDirections(_actor: Actor, event: { place: string | null }): Promise<string> {
+export async function getDirections(event: { place: string | null }): Promise<string> {
   return (event.place === null ? null : await readVenue(event.place))?.directions ?? ''
 }
 
@@ -100,7 +100,7 @@ export async function getEditablePlace(actor: Actor, eventId: string): Promise<R
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()
   const venue = event.place === null ? null : await readVenue(event.place)
-  const photo = await getVenuePhoto(actor, event)
+  const photo = await getVenuePhoto(event)
   return ok({ place: event.place, directions: '', doorCode: null, revision: 0, ...venue, photo })
 }
 
@@ -113,7 +113,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
 type LinkOfGuest = { state: string; personId: string | null; givesSeat: boolean; event: { id: string } }
 
 /** How to join online, and the door code; null unless the guest has a seat. `joinUrl` is their personal link. */
-export async function getJoinDetailsByRsvpLink(_actor: Actor, link: LinkOfGuest): Promise<EventAccess | null> {
+export async function getJoinDetailsByRsvpLink(link: LinkOfGuest): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)
   return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId, link.givesSeat) }

@@ -26,7 +26,7 @@ const recordExport = (actor: Actor | null) =>
 export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; body: ReadableStream }>> {
   if (actor.kind === 'visitor') return signInFirst()
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can export the community.'))
-  const community = slugFrom((await getSite(actor)).name, 40) || 'community'
+  const community = slugFrom((await getSite()).name, 40) || 'community'
   await recordExport(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
   return ok({ name, body: NodeStream.from(streamZip(writeExportFiles)) as ReadableStream })

@@ -73,7 +73,7 @@ export async function getOpenActions(actor: Actor): Promise<OpenAction[]> {
 }
 
 /** The open actions to show on an event's board: those in published notes of the 12 months before the event. */
-export async function getActionsForBoard(_actor: Actor, { startsAt }: { startsAt: string }): Promise<OpenAction[]> {
+export async function getActionsForBoard({ startsAt }: { startsAt: string }): Promise<OpenAction[]> {
   return listOpenActionsBefore(new Date(startsAt), false)
 }
 

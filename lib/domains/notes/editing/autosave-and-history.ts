@@ -147,7 +147,7 @@ async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Pr
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
 export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
-  const { timeZone } = await getSite(actor)
+  const { timeZone } = await getSite()
   const none = { formId: newId(), timeZone, versions: [], resumed: null }
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok || !text.value.owner) return none
@@ -212,8 +212,8 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
   if (!rendered.ok) return rendered
 
   const source = ref.textKind === 'other' ? undefined : (`${ref.textKind}:${ref.textId}` as const)
-  const tree = await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })
-  return ok(ref.textKind === 'notes' ? await addLinksToLibraryEntries(actor, tree) : tree)
+  const tree = await resolveLinks(rendered.value.tree, { source, markBroken: true })
+  return ok(ref.textKind === 'notes' ? await addLinksToLibraryEntries(tree) : tree)
 }
 
 export async function listLinkSuggestions(
@@ -222,5 +222,5 @@ export async function listLinkSuggestions(
   typed: string,
 ): Promise<Result<{ kind: string; title: string; insert: string }[]>> {
   const text = await loadEditableText(db(), actor, ref)
-  return text.ok ? ok(await suggestLinkTargets(actor, typed)) : text
+  return text.ok ? ok(await suggestLinkTargets(typed)) : text
 }

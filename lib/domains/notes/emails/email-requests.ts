@@ -13,7 +13,7 @@ import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
-import { type Actor, type Member, visitor } from '#lib/auth/actor'
+import type { Member } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, NotesRequest } from '#lib/db/generated/client'
@@ -117,7 +117,7 @@ export type NotesLink = {
   published: boolean
 }
 
-export async function getNotesRequestPageData(_actor: Actor, text: string): Promise<NotesLink | null> {
+export async function getNotesRequestPageData(text: string): Promise<NotesLink | null> {
   const request = await findNotesRequestByToken(db(), text, new Date())
   if (!request) return null
   const { email, subscribe, confirmedAt, event } = request
@@ -133,13 +133,12 @@ export async function getNotesRequestPageData(_actor: Actor, text: string): Prom
 
 /** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
 export async function getNextEventSlugAndTime(
-  actor: Actor,
   eventId: string,
 ): Promise<{ slug: string; title: string; startsAt: string; timeZone: string; when: string } | null> {
   const next = await findNextPublishedEvent(db(), await findSeriesId(db(), eventId), eventId)
   if (!next) return null
 
-  const { hourCycle } = await getSite(actor)
+  const { hourCycle } = await getSite()
   const { slug, title, startsAt, timeZone } = next
   const when = formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)
   return { slug, title, startsAt: startsAt.toISOString(), timeZone, when }
@@ -149,7 +148,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
   'notes-request': async ({ requestId }) => {
     const request = await findNotesRequest(db(), requestId)
     if (request?.event.status !== 'published') return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const title = isolateBidi(request.event.title)
     const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), notesRequestTokenScope(request))
     const question = request.subscribe
@@ -182,7 +181,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       return null
     }
 
-    const site = await getSite(visitor)
+    const site = await getSite()
     const footer = subscriptionId ? await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true }) : null
     const mail = renderMail(
       t('Notes: {title}', { title: isolateBidi(event.title) }),

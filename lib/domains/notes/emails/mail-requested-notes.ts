@@ -5,7 +5,6 @@ import { topicRangesOf } from '#domains/notes/topics/rules'
 import { notesOutlineOf } from '#domains/notes/topics/view-outline'
 import type { NotesExtras } from '#domains/notes/view'
 import { resolveLinks } from '#domains/resources/mentions/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -60,7 +59,7 @@ export async function notesMailBlocks(
 
   return [
     extras.photos.length > 0 ? { ...card, cover: photo } : card,
-    { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
+    { markdown: await resolveLinks(beginning, { source: `notes:${event.id}` }), siteUrl },
     {
       text: isWhole ? t('Want to share the notes?') : t('There’s more.'),
       links: notesAndRecordingLinks(isWhole ? t('Open them on our site') : t('Read all the notes'), event, extras),

@@ -7,7 +7,6 @@ import { readEventWithNotes, wereNotesEmailedBefore } from '#domains/notes/store
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -30,7 +29,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       await markGuestUnthanked(db(), rsvpId)
       return null
     }
-    const site = await getSite(visitor)
+    const site = await getSite()
     const { siteUrl } = env()
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))

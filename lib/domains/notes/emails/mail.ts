@@ -6,7 +6,6 @@ import { checkMayEditAsNoteTaker } from '#domains/notes/queries-edit-permission'
 import { readEventWithNotes } from '#domains/notes/store'
 import { findPersonByEmail } from '#domains/people/person/store'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { perLanguage } from '#lib/language'
@@ -39,7 +38,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const moderates = meeting.moderatorIds.includes(person.id)
     if (!publishes && !moderates && !(await checkMayEditAsNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
-    const site = await getSite(visitor)
+    const site = await getSite()
     const title = isolateBidi(event.title)
     const reason = moderates
       ? t('You got this email because you moderated this event.')

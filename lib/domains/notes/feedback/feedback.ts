@@ -54,7 +54,7 @@ export async function getFeedbackPageData(actor: Actor, text: string): Promise<F
   if (!rsvp) return null
   const { event, person } = rsvp
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
-  const { hourCycle } = await getSite(actor)
+  const { hourCycle } = await getSite()
   const rating = rsvp.rating ?? (await findBoardRating(event.id, person.id))
   const isAuthor = isOwnEmail(actor, person.email)
   return {
@@ -71,7 +71,7 @@ export async function getFeedbackPageData(actor: Actor, text: string): Promise<F
 }
 
 /** An event's ratings from its board and from emails, or null. If there are too few, only their count is returned. */
-export async function getEventRatings(_actor: Actor, eventId: string): Promise<Ratings | null> {
+export async function getEventRatings(eventId: string): Promise<Ratings | null> {
   return (await readRatings([eventId])).get(eventId) ?? null
 }
 

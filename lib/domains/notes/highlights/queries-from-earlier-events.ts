@@ -1,5 +1,4 @@
 import { getCarryOverTopicTitles } from '#domains/board/queries-carry-over'
-import type { Actor } from '#lib/auth/actor'
 import { getPreviousEventHighlights, type Highlights } from './queries.ts'
 
 /** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */
@@ -9,10 +8,7 @@ export type WarmUp = {
   lastTime: Highlights | null
 }
 
-export async function getCarryOversAndLastHighlights(actor: Actor, eventId: string): Promise<WarmUp> {
-  const [waiting, lastTime] = await Promise.all([
-    getCarryOverTopicTitles(actor, eventId),
-    getPreviousEventHighlights(actor, eventId),
-  ])
+export async function getCarryOversAndLastHighlights(eventId: string): Promise<WarmUp> {
+  const [waiting, lastTime] = await Promise.all([getCarryOverTopicTitles(eventId), getPreviousEventHighlights(eventId)])
   return { waiting, lastTime }
 }

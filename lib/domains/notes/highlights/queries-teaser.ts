@@ -21,7 +21,7 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
     getPublicTopicsOfEvent(visitor, id),
     readTopicsToCarryOver(db(), id, { from: 'last' }),
     readPublishedTitles(id),
-    getPreviousEventHighlights(visitor, id),
+    getPreviousEventHighlights(id),
   ])
 
   const proposed = new Set(board?.topics.map(({ title }) => title))

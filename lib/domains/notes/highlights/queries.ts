@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Root } from 'hast'
 import { type TakeawayWithTopic, takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
-import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -25,7 +24,7 @@ const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AN
  * Up to three takeaways of the previous event. Null if it has no published notes. There is no fallback to an older event,
  * because the page labels them "last time".
  */
-export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
+export async function getPreviousEventHighlights(eventId: string): Promise<Highlights | null> {
   // The tree comes as text, so that it is parsed only on a cache miss.
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { treeJson: string })[]>`
     ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"::text AS "treeJson"

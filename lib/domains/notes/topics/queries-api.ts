@@ -1,5 +1,4 @@
 import { linkTargetPathOf } from '#domains/resources/mentions/view'
-import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { withoutHiddenComments } from '#lib/markdown/comments'
@@ -16,27 +15,27 @@ import { type TopicItem, takeawaysOf } from './view.ts'
 
 const pageSize = { notes: 50, topics: 200 }
 
-export async function listNotesForApi(_actor: Actor, page: number): Promise<{ notes: ApiNotes[]; next?: number }> {
+export async function listNotesForApi(page: number): Promise<{ notes: ApiNotes[]; next?: number }> {
   const size = pageSize.notes
   const rows = await store.listPublicNotes(db(), { skip: (page - 1) * size, take: size + 1 })
   return { notes: rows.slice(0, size).map(toApiNotes), ...(rows.length > size && { next: page + 1 }) }
 }
 
 /** An event's published notes in the API's format, without hidden comments. */
-export async function getNotesForApi(_actor: Actor, slug: string): Promise<Result<ApiNotes & { markdown: string }>> {
+export async function getNotesForApi(slug: string): Promise<Result<ApiNotes & { markdown: string }>> {
   const row = await store.readPublicNotes(db(), slug)
   if (!row) return fail('not-found', 'no-notes', t('We can’t find those notes. They may not be published yet.'))
   return ok({ ...toApiNotes(row), markdown: withoutHiddenComments(row) })
 }
 
-export async function listTopicsForApi(_actor: Actor, page: number): Promise<{ topics: ApiTopic[]; next?: number }> {
+export async function listTopicsForApi(page: number): Promise<{ topics: ApiTopic[]; next?: number }> {
   const size = pageSize.topics
   const rows = await store.listTopics(db(), { skip: (page - 1) * size, take: size + 1 })
   return { topics: rows.slice(0, size).map(toApiTopic), ...(rows.length > size && { next: page + 1 }) }
 }
 
-export async function getTopicForApi(actor: Actor, id: string): Promise<Result<ApiTopicDetails>> {
-  const topic = await getTopic(actor, { id })
+export async function getTopicForApi(id: string): Promise<Result<ApiTopicDetails>> {
+  const topic = await getTopic({ id })
   if (!topic) return fail('not-found', 'no-such-topic', t('We can’t find that topic.'))
   const links = linksIn(topic.tree).map((link) => ({ label: textOf(link), url: String(link.properties.href) }))
   return ok({

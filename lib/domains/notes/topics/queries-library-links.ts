@@ -2,15 +2,14 @@ import type { Element, Root } from 'hast'
 import { itemPath, type LibraryItem } from '#domains/resources/library/view-library'
 import { getLinkedLibraryItems } from '#domains/resources/mentions/queries'
 import { bareUrlOf } from '#domains/resources/mentions/view-link-targets'
-import type { Actor } from '#lib/auth/actor'
 import { isHeading } from '#lib/markdown/headings'
 import { replaceLinks } from '#lib/markdown/wiki'
 import { t } from '#lib/translation/t'
 import { isElement } from './view-blocks.ts'
 
 /** After each link to another site that is in the library, adds a link to its entry. CSS draws it as an icon. */
-export async function addLinksToLibraryEntries(actor: Actor, tree: Root): Promise<Root> {
-  const known = await getLinkedLibraryItems(actor, tree)
+export async function addLinksToLibraryEntries(tree: Root): Promise<Root> {
+  const known = await getLinkedLibraryItems(tree)
 
   const withEntry = (link: Element): Element[] => {
     const href = String(link.properties.href)

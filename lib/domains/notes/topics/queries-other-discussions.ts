@@ -1,6 +1,5 @@
 import type { Root } from 'hast'
 import { firstWithoutHidden } from '#domains/notes/text/rules-text-matching'
-import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { listSameSubjectDiscussions, readSubjects, readTopicTexts, type TopicText } from './store-same-subject.ts'
 import { takeawaysOf } from './view.ts'
@@ -11,11 +10,7 @@ import { notesOutlineOf } from './view-outline.ts'
 const maxTitles = 50
 
 /** What other meetings said about the subjects of a meeting's notes. Takes four statements for any number of topics. */
-export async function getOtherDiscussions(
-  _actor: Actor,
-  meeting: { id: string; day: string },
-  tree: Root,
-): Promise<OtherDiscussions> {
+export async function getOtherDiscussions(meeting: { id: string; day: string }, tree: Root): Promise<OtherDiscussions> {
   const titles = [...new Set(notesOutlineOf(tree).flatMap(titlesIn))].slice(0, maxTitles)
   const subjects = await readSubjects(db(), meeting.id, titles)
 

@@ -24,7 +24,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarBoardTopics(db(), boardId, words, maxShown)
   const discussed = await transaction((tx) => store.findSimilarPastTopics(tx, boardId, words, maxShown))
-  const library = await getSimilarInLibrary(actor, words, maxShown)
+  const library = await getSimilarInLibrary(words, maxShown)
   const meetings = discussed.map(({ title, date, slug }) => {
     return { kind: 'notes' as const, title, when: date, href: paths.notes(slug) }
   })
@@ -38,6 +38,6 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
 }
 
 /** The topics that were discussed at many events, not counting the event of this board. */
-export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
+export async function getFrequentTopics(boardId: string): Promise<string[]> {
   return findRecurringTopics(await store.listPastTopicTitles(db(), boardId, maxTopicsScanned), maxSuggested)
 }

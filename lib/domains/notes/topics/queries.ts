@@ -1,7 +1,6 @@
 import type { RootContent } from 'hast'
 import { listCovers } from '#domains/events/pictures/store'
 import { getBacklinks, getLibraryItemsLinkedByTopic, resolveLinks } from '#domains/resources/mentions/queries'
-import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { isFragmentLink, withHeadingLinks } from '#lib/markdown/headings'
@@ -15,7 +14,6 @@ const discussionsShown = 5
 
 /** Finds a topic of published notes, also by a former slug. `page` paginates its backlinks. */
 export async function getTopic(
-  actor: Actor,
   which: { id: string } | { eventSlug: string; slug: string },
   page = 1,
 ): Promise<TopicPage | null> {
@@ -24,13 +22,13 @@ export async function getTopic(
   if (!row) return null
   const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
   const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
-    resolveLinks(actor, topicPageTreeOf(await loadRenderedTopicBlocks(row), topic.event.slug), {
+    resolveLinks(topicPageTreeOf(await loadRenderedTopicBlocks(row), topic.event.slug), {
       source: `notes:${topic.event.id}`,
     }),
-    getLibraryItemsLinkedByTopic(actor, topic.id),
+    getLibraryItemsLinkedByTopic(topic.id),
     listDiscussions(row, 'earlier'),
     listDiscussions(row, 'later'),
-    getBacklinks(actor, { kind: 'topic', id: topic.id }, page),
+    getBacklinks({ kind: 'topic', id: topic.id }, page),
     listCovers(db(), [topic.event.id]),
   ])
   const covered = covers.get(topic.event.id)

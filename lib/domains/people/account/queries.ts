@@ -37,7 +37,7 @@ export type AddressChangeView = {
   oldIsGone: boolean
 }
 
-export async function getAddressChangePageData(_actor: Actor, token: string): Promise<AddressChangeView | null> {
+export async function getAddressChangePageData(token: string): Promise<AddressChangeView | null> {
   const link = await findAddressChangeByToken(db(), token)
   if (!link) return null
   const { change, side } = link

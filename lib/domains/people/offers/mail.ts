@@ -1,7 +1,6 @@
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -16,7 +15,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
   'offer-request': async ({ offerId }) => {
     const offer = await findOffer(offerId)
     if (!offer || offer.confirmedAt) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const token = makeToken(offer.id, offerConfirmationExpiryOf(offer.createdAt), offerTokenScope(offer))
     const texts = offerEmailTextsOf(offer)
     return renderMail(
@@ -35,7 +34,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     // Count later offers too, because the rate limit may have dropped their emails (see `notifyOrganizers`).
     const waiting = offer?.confirmedAt ? await countNewOffers(offer.confirmedAt) : 0
     if (!offer || waiting === 0) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     if (waiting > 1 || offer.state !== 'new')
       return renderMail(
         t('{count, plural, one {New offer} other {# new offers}}', { count: waiting }),
@@ -66,7 +65,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const texts = offerEmailTextsOf(offer)
     return renderMail(
       texts.answerSubject,
-      await getSite(visitor),
+      await getSite(),
       [{ text: texts.answer }, { text: offer.answer }],
       texts.footer,
     )
@@ -77,7 +76,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const texts = offerEmailTextsOf(message.offer)
     return renderMail(
       texts.messageSubject,
-      await getSite(visitor),
+      await getSite(),
       [{ text: texts.message }, { text: message.text }],
       texts.footer,
     )

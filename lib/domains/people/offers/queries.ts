@@ -37,12 +37,11 @@ export async function getTalkMatches(actor: Actor, offerId: string | null = null
 }
 
 /** The topics that people want to learn about and that organizers have published. Visible to everyone. */
-export async function getRequestedTalkTopics(_actor: Actor): Promise<string[]> {
+export async function getRequestedTalkTopics(): Promise<string[]> {
   return listRequestedTalkTopics()
 }
 
 export async function getOfferConfirmationPageData(
-  _actor: Actor,
   text: string,
 ): Promise<{ kind: OfferKind; name: string; email: string; answers: Record<string, string>; done: boolean } | null> {
   const token = readToken(text)

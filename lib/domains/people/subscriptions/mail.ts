@@ -1,7 +1,6 @@
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -19,7 +18,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
   'subscriber-asked': async ({ requestId, source, message }, to) => {
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request || (await findActiveSubscriptionId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const token = makeToken(
       request.id,
       subscriptionRequestExpiry(request.createdAt, importRequestDays),
@@ -43,7 +42,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
   'subscribe-request': async ({ requestId }) => {
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request) return null
-    const site = await getSite(visitor)
+    const site = await getSite()
     const token = makeToken(
       request.id,
       subscriptionRequestExpiry(request.createdAt),

@@ -23,7 +23,6 @@ export function makeUnsubscribeToken(id: string): string {
  * token if the address is already subscribed.
  */
 export async function getSubscribePageData(
-  _actor: Actor,
   text: string,
 ): Promise<{ email: string; unsubscribe: string | null } | null> {
   const token = readToken(text)
@@ -39,7 +38,7 @@ export type UnsubscribeLink =
   | { state: 'ended'; email: string; undo: boolean }
   | { state: 'gone' }
 
-export async function getUnsubscribePageData(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
+export async function getUnsubscribePageData(text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)
   const now = new Date()
   if (!token || checkToken(token, unsubscribeTokenScope(token.id), now) !== 'good') return null

@@ -41,7 +41,6 @@ const sanitizeName = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200
  * Always pass the `source` of a stored text, also in emails: without it, links are resolved by name.
  */
 export async function resolveLinks(
-  _actor: Actor,
   tree: Root,
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
@@ -54,7 +53,7 @@ export async function resolveLinks(
 }
 
 /** The resources and published pages that a text links to, by `href`. `tree` is the result of `resolveLinks`. */
-export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
+export async function getLinkedLibraryItems(tree: Root): Promise<Map<string, LibraryItem>> {
   const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
   const uniqueHrefs = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
   const linked = uniqueHrefs.length > 0 ? await store.findLinkedItemIds(db(), uniqueHrefs) : []
@@ -68,26 +67,26 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
 }
 
 /** The path that `[[name]]` points to, or null. With `eventId`, uses the target saved for that event's description. */
-export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
+export async function getWikiLinkPath(name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
   const [target] = (await store.findLinkTargets(db(), [sanitizeName(name)], source)).values()
   return target ? linkTargetPathOf(target) : null
 }
 
 /** Up to ten autocomplete suggestions for the text typed after `[[`. */
-export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<LinkSuggestion[]> {
+export async function suggestLinkTargets(typed: string): Promise<LinkSuggestion[]> {
   const words = sanitizeName(typed).split(/\s+/).slice(0, 8)
   return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(toLinkSuggestion)
 }
 
 /** The site's texts. An outsider gets only the policies. */
 export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {
-  if (await getIsOutsider(actor)) return policiesOf(await getSiteTexts(actor))
+  if (await getIsOutsider(actor)) return policiesOf(await getSiteTexts())
 
-  const texts = Object.entries(await getSiteTexts(actor))
+  const texts = Object.entries(await getSiteTexts())
   const linked = texts.map(async ([key, text]) => [
     key,
-    { ...text, tree: await resolveLinks(actor, text.tree, { source: `site:${key}` }) },
+    { ...text, tree: await resolveLinks(text.tree, { source: `site:${key}` }) },
   ])
   return Object.fromEntries(await Promise.all(linked)) as SiteTexts
 }
@@ -103,7 +102,7 @@ function forOutsiders({ markdown, tree }: SiteText): SiteText {
 }
 
 /** One page of the public texts that link to a resource, page, notes or topic. */
-export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1): Promise<Backlinks> {
+export async function getBacklinks(to: BacklinkTarget, page = 1): Promise<Backlinks> {
   const rows = await listBacklinks(db(), to, {
     skip: (page - 1) * listLimits.backlinks,
     take: listLimits.backlinks + 1,
@@ -111,7 +110,7 @@ export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1):
   return { items: rows.slice(0, listLimits.backlinks), page, hasOlder: rows.length > listLimits.backlinks }
 }
 
-export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
+export async function getLibraryItemsLinkedByTopic(topicId: string): Promise<LibraryLink[]> {
   return listLibraryItemsLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
@@ -121,7 +120,7 @@ export async function getResourcePage(actor: Actor, slug: string, page = 1): Pro
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null
   if (!resource) return null
   const [mentions, related] = await Promise.all([
-    getBacklinks(actor, { kind: 'resource', id: resource.id }, page),
+    getBacklinks({ kind: 'resource', id: resource.id }, page),
     listRelatedLibraryItems(db(), resource, listLimits.related),
   ])
   return { ...resource, mentions, related, mayEdit: mayEditLibrary(actor) }
@@ -134,7 +133,7 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
   return ok({ links: links.slice(0, listLimits.broken), hasMore: links.length > listLimits.broken })
 }
 
-export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBoard | null> {
+export async function getNextEventAcceptingTopics(): Promise<NextBoard | null> {
   return readNextEventAcceptingTopics(db())
 }
 

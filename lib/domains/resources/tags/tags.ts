@@ -5,7 +5,6 @@ import {
   libraryKindOrder,
   libraryKinds,
 } from '#domains/resources/library/view-library'
-import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
@@ -29,17 +28,17 @@ const sections = perLanguage(() => [
 ])
 
 /** A tag by any of its spellings or former names; null if there is none. */
-export async function getTag(_actor: Actor, name: string): Promise<FoundTag | null> {
+export async function getTag(name: string): Promise<FoundTag | null> {
   return readTag(db(), searchText.parse(name))
 }
 
 /** Whether this was the name of a tag that is gone: organizers deleted it, or nothing has its successor anymore. */
-export async function getIsDeletedTag(actor: Actor, name: string): Promise<boolean> {
-  return (await isFormerTag(db(), searchText.parse(name))) && (await getTag(actor, name)) === null
+export async function getIsDeletedTag(name: string): Promise<boolean> {
+  return (await isFormerTag(db(), searchText.parse(name))) && (await getTag(name)) === null
 }
 
 /** The names that a tags field offers, most used first. */
-export async function getTagNames(_actor: Actor): Promise<string[]> {
+export async function getTagNames(): Promise<string[]> {
   const tags = await db().tag.findMany({
     select: { name: true },
     orderBy: [{ uses: 'desc' }, { key: 'asc' }],
@@ -49,11 +48,11 @@ export async function getTagNames(_actor: Actor): Promise<string[]> {
 }
 
 /** The most used tags, sorted by name. */
-export async function getCommonTags(_actor: Actor, limit: number): Promise<{ name: string }[]> {
+export async function getCommonTags(limit: number): Promise<{ name: string }[]> {
   return listCommonTags(db(), limit)
 }
 
-export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
+export async function getTagPage(tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: ReturnType<typeof sections>[number]) => ({
     ...section,
     ...(await readShelfItems(db(), { tag: tag.key, kinds }, itemsShown)),
@@ -69,12 +68,11 @@ export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> 
 }
 
 /** Whether any tag has a place on the adoption curve. */
-export async function getHasAdoptionCurve(_actor: Actor): Promise<boolean> {
+export async function getHasAdoptionCurve(): Promise<boolean> {
   return (await db().tag.findFirst({ where: { stage: { not: null } }, select: { key: true } })) !== null
 }
 
 export async function getTags(
-  _actor: Actor,
   requestedPage = 1,
 ): Promise<{ placed: TagItem[]; tags: TagItem[]; page: number; pages: number }> {
   const [placed, count] = await Promise.all([listTagsOnAdoptionCurve(db()), db().tag.count()])

@@ -61,7 +61,7 @@ export async function removeWebhook(actor: Actor, id: string): Promise<Result<nu
 /** Sends a test message to a webhook immediately. The result appears in the delivery log. */
 export async function testWebhook(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
-  const { name } = await getSite(actor)
+  const { name } = await getSite()
   const text = t('A test from {community}. It works!', { community: name })
   const body = webhookBody('webhook.test', new Date().toISOString(), {}, text)
   const deliveryId = await transaction(async (tx) => {

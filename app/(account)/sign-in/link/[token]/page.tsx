@@ -24,7 +24,7 @@ export default async function SignInLinkPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const link = await getPersonBySignInLink(actor, token)
+  const link = await getPersonBySignInLink(token)
   const { draft: draftId } = await searchParams
   const draft = await currentFormDraft('sign-in-link', draftId)
   const offered = await currentFormDraft('provider-name', draftId)

@@ -89,13 +89,13 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const { idea, all, said, draft } = await searchParams
   const [earlier, frequent, site, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
     getEarlierTopicsForLoadedBoard(claim, event.id, { ...view, kind }),
-    view.proposing ? getFrequentTopics(actor, event.id) : [],
+    view.proposing ? getFrequentTopics(event.id) : [],
     currentSite(),
     getMeetingUrl(actor, event.id),
     getMyMeetingLinkPath(actor, event),
-    getNextEventSlugAndTime(actor, event.id),
+    getNextEventSlugAndTime(event.id),
     currentFormDraft('notes-request', draft),
-    view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
+    view.stage === 'closed' ? [] : getActionsForBoard(event),
   ])
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   const { slug, title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode } = event

@@ -14,7 +14,7 @@ export const GET = handleErrors(async (request: Request, { params }: Context) =>
   const parsed = slugParams.safeParse(await params)
   const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
   if (!event) return pictureNotFound()
-  const facts = eventPreviewContent(event, await getSite(visitor), isPast(event, new Date()))
+  const facts = eventPreviewContent(event, await getSite(), isPast(event, new Date()))
   // LinkedIn never updates the picture in a post, so leave out the seat count, which would become outdated.
   return linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
 })

@@ -26,7 +26,7 @@ import { t } from '#lib/translation/t'
 type Props = PageProps<'/notes/[slug]/[topic]'>
 
 const getCachedTopic = cache(async (eventSlug: string, slug: string, page: number) =>
-  getTopic(await currentActor(), { eventSlug, slug }, page),
+  getTopic({ eventSlug, slug }, page),
 )
 
 async function loadTopic({ params, searchParams }: Props) {
@@ -47,7 +47,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function TopicPage(props: Props): Promise<ReactNode> {
   const [actor, asked] = await Promise.all([currentActor(), props.params])
-  const [topic, next] = await Promise.all([loadTopic(props), getNextEventAcceptingTopics(actor)])
+  const [topic, next] = await Promise.all([loadTopic(props), getNextEventAcceptingTopics()])
   if (!topic) {
     const notes = await getNotes(actor, asked.slug)
     if (notes?.status === 'published' && isPublicEvent(notes.event)) redirect(paths.notes(notes.event.slug))
@@ -73,7 +73,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
       />
       <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <article aria-label={t('Notes on this topic')} className="max-w-[43.75rem]">
-          <RenderedTopicNotes tree={await addLinksToLibraryEntries(actor, tree)} />
+          <RenderedTopicNotes tree={await addLinksToLibraryEntries(tree)} />
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />

@@ -16,6 +16,6 @@ export const GET = handleErrors(async (request: Request, { params }: Context) =>
   const notes = parsed.success ? await getNotes(visitor, parsed.data.slug) : null
   const event = notes && (await getEvent(visitor, notes.event.slug))
   if (!event) return pictureNotFound()
-  const facts = notesPreviewContent(event, await getSite(visitor), topicTitlesOf(notes.tree))
+  const facts = notesPreviewContent(event, await getSite(), topicTitlesOf(notes.tree))
   return linkPreviewResponse(request, facts, event, notes.extras.photos[0])
 })

@@ -41,7 +41,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function ResourcePage(props: Props): Promise<ReactNode> {
-  const [resource, next] = await Promise.all([loadResource(props), getNextEventAcceptingTopics(await currentActor())])
+  const [resource, next] = await Promise.all([loadResource(props), getNextEventAcceptingTopics()])
   if (!resource) return notFoundPage(t('We can’t find that in our library. It may have been removed.'))
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
   if (slug !== decodePathParam((await props.params).slug)) redirect(paths.resource(slug))

@@ -46,7 +46,7 @@ export default async function EditEntryPage({
             who={actor.id}
             action={writeEntry}
             values={newEntryFormValues(today)}
-            existingTags={await getTagNames(actor)}
+            existingTags={await getTagNames()}
             history={history}
             status="draft"
           />
@@ -81,7 +81,7 @@ export default async function EditEntryPage({
           who={actor.id}
           action={writeEntry}
           values={entryFormValuesOf(entry.value)}
-          existingTags={await getTagNames(actor)}
+          existingTags={await getTagNames()}
           status={status}
         />
       </ResetOnSave>

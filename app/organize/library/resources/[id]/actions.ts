@@ -9,7 +9,6 @@ import { addResource, editResource, mergeResource, removeResource } from '#domai
 import { resourceBody } from '#domains/resources/library/schema'
 import { getResourceForEditor } from '#domains/resources/queries'
 import { getResourceByUrl } from '#domains/resources/queries-library'
-import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 import { revisionNumber } from '#lib/text/schemas'
@@ -30,7 +29,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
     },
     refused: async ({ failure, values }, { url }) => {
       if (failure.code !== 'already-in-library') return { failure, values }
-      const existing = await getResourceByUrl(await currentActor(), url ?? '')
+      const existing = await getResourceByUrl(url ?? '')
       return { failure, values: { ...values, existing: existing?.slug ?? '' } }
     },
   })

@@ -56,7 +56,7 @@ export default async function EditResourcePage({
         who={actor.id}
         action={writeResource}
         values={resourceFormValuesOf(resource.value)}
-        existingTags={await getTagNames(actor)}
+        existingTags={await getTagNames()}
         button={t('Save')}
       />
       <Section id="merge" title={t('Is it a duplicate?')}>
@@ -100,7 +100,7 @@ async function NewResourcePage({ actor, url }: Props): Promise<ReactNode> {
       who={actor.id}
       action={writeResource}
       values={values}
-      existingTags={await getTagNames(actor)}
+      existingTags={await getTagNames()}
       button={t('Add to library')}
     />
   )

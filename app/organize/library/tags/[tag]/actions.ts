@@ -6,7 +6,6 @@ import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-form-va
 import { deleteTag, saveTag } from '#domains/resources/tags/commands'
 import { tagBody, tagDeletion } from '#domains/resources/tags/schema'
 import { getTag } from '#domains/resources/tags/tags'
-import { currentActor } from '#lib/http/current-request'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 
@@ -16,12 +15,12 @@ export async function writeTag(_before: FormState, form: FormData): Promise<Form
   return runForm(form, tagBody, {
     command: (actor, input) => saveTag(actor, tag, input),
     done: (_input, { key, outcome }) => redirectWithConfirmation(paths.tag(key), outcome),
-    stale: async (actor, _input, values) => {
-      const theirs = await getTag(actor, tag)
+    stale: async (_actor, _input, values) => {
+      const theirs = await getTag(tag)
       return theirs && mergeTagEdit(values, tagFormValuesOf(theirs))
     },
     refused: async ({ failure, values }, { name = '' }) => {
-      const other = failure.code === 'tag-exists' ? await getTag(await currentActor(), name) : null
+      const other = failure.code === 'tag-exists' ? await getTag(name) : null
       return { failure, values: { ...values, mergeInto: other?.key ?? '' } }
     },
   })

@@ -22,8 +22,8 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
   const actor = await requireMember(paths.organizeTag(name))
   if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
 
-  const [tag, names] = await Promise.all([getTag(actor, name), getTagNames(actor)])
-  if (!tag && (await getIsDeletedTag(actor, name))) redirect(paths.tags())
+  const [tag, names] = await Promise.all([getTag(name), getTagNames()])
+  if (!tag && (await getIsDeletedTag(name))) redirect(paths.tags())
   if (!tag) return notFoundPage(t('Nothing in the library has that tag.'))
 
   return (

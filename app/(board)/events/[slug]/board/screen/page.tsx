@@ -49,7 +49,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
       event={{
         slug,
         ...meeting,
-        next: await getNextEventSlugAndTime(visitor, event.id),
+        next: await getNextEventSlugAndTime(event.id),
       }}
       address={address}
       table={Number(table) || undefined}
