@@ -12,7 +12,7 @@ import { bufferPage } from '#lib/http/response/buffer-page'
 import { closeIfBodyUnread } from '#lib/http/response/close-on-unread-body'
 import { correctNextErrorStatuses } from '#lib/http/response/next-error-statuses'
 import { log } from '#lib/log'
-import { allowsAnyOrigin, isApiPath, isStaticFilePath } from '#lib/path-classes'
+import { allowsAnyOrigin, isApiPath, isBuildFilePath, isStaticFilePath } from '#lib/path-classes'
 import { allowedMethodsOf, checkRequest } from './check-request.ts'
 import * as steps from './header-steps.ts'
 import { OutageWatch } from './outage-watch.ts'
@@ -22,14 +22,21 @@ import { makeUntrustedProxyWarner } from './untrusted-proxy-warning.ts'
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
+/** What can answer a request. Without the first two, as in development, Next answers everything. */
+export type Handlers = {
+  sendStaticFile?: Handler | undefined
+  findRouteBypassingNext?: ((request: IncomingMessage) => Handler | undefined) | undefined
+  next: Handler
+}
+
 /**
- * Takes each request through the steps below to `handler`, which has the static files and the routes.
- * docs/architecture.md has the same list. `files` are the paths of the files in `public/`.
+ * Takes each request through the steps below. docs/architecture.md has the same list. `files` are the paths of the files in
+ * `public/`.
  */
 export function makeRequestHandler(
   dev: boolean,
   files: ReadonlySet<string>,
-  handler: Handler,
+  { next, sendStaticFile = next, findRouteBypassingNext }: Handlers,
   { cache, streams }: { cache?: PageCache | undefined; streams?: GatedStreams } = {},
 ): RequestListener {
   const { mode, siteUrl, host, trustProxy } = env()
@@ -38,6 +45,7 @@ export function makeRequestHandler(
   const warnOfUntrustedProxy = makeUntrustedProxyWarner(env(), (address) => isTrustedProxy(proxies, address))
   const renderQueue = new RenderQueue()
   const outageWatch = new OutageWatch(() => checkLiveness(env()))
+  const staticHandlerOf = (path: string) => (isBuildFilePath(path) ? sendStaticFile : next)
 
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method, url = '/' } = request
@@ -60,8 +68,8 @@ export function makeRequestHandler(
     steps.normalizeHeaders(request, site, context.address)
     correctNextErrorStatuses(request, context)
 
-    // 4. Send a static file.
-    if (isStaticFilePath(path, files)) return callHandler(request, context)
+    // 4. Send a static file. Next sends those in `public/`.
+    if (isStaticFilePath(path, files)) return call(staticHandlerOf(path), request, context)
 
     // 5. Make a nonce, and buffer the answer if it is a page.
     steps.setPageHeaders(request, context, site)
@@ -76,23 +84,22 @@ export function makeRequestHandler(
     if (passed === 'answered' || response.writableEnded) return
     if (passed !== 'open' && method === 'GET' && isApiPath(path)) streams?.add(response)
 
-    // 8. Answer the API and internal requests at once. The request that caused an internal one has already waited.
-    if (isApiPath(path) || isInternal) return callHandler(request, context)
+    // 8. Call a route that bypasses Next, such as that of a vote.
+    const route = findRouteBypassingNext?.(request)
+    if (route) return call(route, request, context)
 
-    // 9. Answer from the page cache.
+    // 9. Pass the API and internal requests to Next at once. The request that caused an internal one has already waited.
+    if (isApiPath(path) || isInternal) return call(next, request, context)
+
+    // 10. Answer from the page cache.
     if (passed !== 'member' && (await cache?.answer(request, context))) return
 
-    // 10. Wait for a turn, and render the page. The site may have been closed meanwhile.
+    // 11. Wait for a turn, and let Next render the page. The site may have been closed meanwhile.
     const begin = async () => {
       if (passed === 'public-site' && (await passGate(request, context)) === 'answered') return
-      await callHandler(request, context)
+      await call(next, request, context)
     }
     renderQueue.enqueue({ request, response, begin })
-  }
-
-  function callHandler(request: IncomingMessage, context: RequestContext): Promise<void> {
-    const { response } = context
-    return withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
   }
 
   return (request, response) =>
@@ -100,4 +107,9 @@ export function makeRequestHandler(
       log().error({ err: error }, 'a request failed before its route')
       response.destroy()
     })
+}
+
+function call(handler: Handler, request: IncomingMessage, context: RequestContext): Promise<void> {
+  const { response } = context
+  return withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
 }

@@ -16,17 +16,16 @@ export function registerRouteBypassingNext(route: Route): void {
   routes.set(route, new RegExp(`^${route.operation.path.replaceAll(/\{(\w+)\}/g, '(?<$1>\\w[\\w.-]*)')}$`))
 }
 
-/** Requests with a short body go straight to a registered route. All others go to `handler`. */
-export function withRoutesBypassingNext(handler: Handler): Handler {
-  return (request, response) => {
-    if (request.method === 'POST' && Number(request.headers['content-length']) <= defaultBodyLimit)
-      for (const [route, pattern] of routes) {
-        const found = pattern.exec(request.url ?? '')
-        if (found) return callRoute(route, { ...found.groups }, request, response)
-      }
+/** The handler of the registered route for this request. Only a POST with a short body has one. */
+export function findRouteBypassingNext({ method, headers, url = '' }: IncomingMessage): Handler | undefined {
+  const isShortPost = method === 'POST' && Number(headers['content-length']) <= defaultBodyLimit
+  if (!isShortPost) return undefined
 
-    return handler(request, response)
+  for (const [route, pattern] of routes) {
+    const found = pattern.exec(url)
+    if (found) return (request, response) => callRoute(route, { ...found.groups }, request, response)
   }
+  return undefined
 }
 
 async function callRoute(

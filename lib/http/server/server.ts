@@ -17,8 +17,8 @@ import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtim
 import { closeStreams } from '#lib/realtime/open-stream-registry'
 import { createServerWithTimeouts } from './connection-timeouts.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
-import { type Handler, makeRequestHandler } from './request-handler.ts'
-import { withRoutesBypassingNext } from './routes-bypassing-next.ts'
+import { type Handler, type Handlers, makeRequestHandler } from './request-handler.ts'
+import { findRouteBypassingNext } from './routes-bypassing-next.ts'
 import { markStopping } from './shutdown-flag.ts'
 import { makeStaticFileHandler } from './static-files.ts'
 
@@ -62,14 +62,17 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     httpServer: options.dev ? server : createServer(),
   })
   await app.prepare()
-  // Bypass Next for busy routes only in production. In development, it must see every request to reload changed code.
-  const routes = options.dev ? app.getRequestHandler() : withRoutesBypassingNext(app.getRequestHandler())
-  const handler = withStaticFiles(routes, options.builds)
+  const handlers: Handlers = {
+    sendStaticFile: staticFileHandlerOf(options),
+    // In development, Next must see every request to reload changed code.
+    findRouteBypassingNext: options.dev ? undefined : findRouteBypassingNext,
+    next: app.getRequestHandler(),
+  }
   const cache = options.dev ? undefined : createPageCache(origin)
   followSiteLanguage(cache)
   const stopFollowingAccess = followSiteAccess()
   const streams = new GatedStreams()
-  server.on('request', makeRequestHandler(options.dev, listPublicFilePaths(), handler, { cache, streams }))
+  server.on('request', makeRequestHandler(options.dev, listPublicFilePaths(), handlers, { cache, streams }))
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
     await waitForIdleEventLoop()
@@ -108,13 +111,9 @@ function followSiteLanguage(cache: PageCache | undefined): void {
   listen('quorum_language', load, load)
 }
 
-function withStaticFiles(handler: Handler, builds: string | undefined): Handler {
+function staticFileHandlerOf({ builds }: ServerOptions): Handler | undefined {
   const build = process.env.QUORUM_BUILD
-  if (!build || !builds) return handler
-  const answer = makeStaticFileHandler(build, builds)
-  return async (request, response) => {
-    if (!(await answer(request, response))) await handler(request, response)
-  }
+  return build && builds ? makeStaticFileHandler(build, builds) : undefined
 }
 
 /**

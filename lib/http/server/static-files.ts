@@ -5,7 +5,7 @@ import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, gzip } from 'node:zlib'
 import { acceptsEncoding, pathOf } from '#lib/http/request-url-and-headers'
-import { isBuildFilePath } from '#lib/path-classes'
+import type { Handler } from './request-handler.ts'
 
 // Not translated in this file: it answers requests for scripts and styles.
 
@@ -28,16 +28,13 @@ const encodings = ['br', 'gzip'] as const
 
 type StaticFile = { type: string; plain: Buffer; compressed: { [Name in (typeof encodings)[number]]?: Buffer } }
 
-/** Answers requests below /_next/static/; resolves to false for others. */
-export type StaticFileHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
-
 /**
- * Serves the static files of this build and of earlier ones, so that pages opened before an upgrade can still load
+ * Serves /_next/static/ from this build and from earlier ones, so that pages opened before an upgrade can still load
  * their chunks. The names contain a hash, so each file is read and compressed only once. Next would do that for each
  * request, which for a new visitor takes longer than rendering the page.
  * @param builds - the folder that contains all builds
  */
-export function makeStaticFileHandler(build: string, builds: string): StaticFileHandler {
+export function makeStaticFileHandler(build: string, builds: string): Handler {
   const cache = new Map<string, Promise<StaticFile>>()
   const find = (path: string) => {
     const own = join(build, path)
@@ -56,7 +53,6 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
   }
   return async (request, response) => {
     const url = pathOf(request.url ?? '/')
-    if (!isBuildFilePath(url)) return false
     const [path = ''] = filePattern.exec(decodeURIComponent(url).slice('/_next/'.length)) ?? []
     const file = extname(path) === '' ? undefined : (cache.get(path) ?? loadIntoCache(path))
     if (file) sendStaticFile(request, response, await file)
@@ -64,7 +60,6 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
       response
         .writeHead(404, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })
         .end('Not Found')
-    return true
   }
 }
 

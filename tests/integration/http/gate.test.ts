@@ -46,12 +46,14 @@ beforeEach(async () => {
   const handler = makeRequestHandler(
     false,
     new Set(),
-    async (request, response) => {
-      if (request.url === '/slow') await slowPages.promise
+    {
+      next: async (request, response) => {
+        if (request.url === '/slow') await slowPages.promise
 
-      response.setHeader('Cache-Control', 'public, max-age=31536000, s-maxage=60, immutable')
-      if (request.url === '/api/stream') response.write(secret)
-      else response.end(secret)
+        response.setHeader('Cache-Control', 'public, max-age=31536000, s-maxage=60, immutable')
+        if (request.url === '/api/stream') response.write(secret)
+        else response.end(secret)
+      },
     },
     { streams, cache: emptyCache as PageCache },
   )

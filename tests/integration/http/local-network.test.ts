@@ -68,7 +68,7 @@ async function open(host: string, change: Partial<Env> = {}): Promise<(address: 
   setEnv({ ...before, host, ...change })
   const id = crypto.randomUUID()
   await db().person.create({ data: { id, email: `${id}@example.org`, name: 'Olga', role: 'organizer' } })
-  server = createServer(makeRequestHandler(false, new Set(), answer)).listen(0, host)
+  server = createServer(makeRequestHandler(false, new Set(), { next: answer })).listen(0, host)
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   return (address) => `http://${isIPv6(address) ? `[${address}]` : address}:${port}`

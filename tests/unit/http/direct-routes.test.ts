@@ -4,13 +4,15 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { operation } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/body-limit'
-import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/routes-bypassing-next'
+import { findRouteBypassingNext, registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
-const handler = withRoutesBypassingNext(async (request, response) => {
+const server = createServer(async (request, response) => {
+  const route = findRouteBypassingNext(request)
+  if (route) return route(request, response)
+
   await once(request.resume(), 'end')
   response.end('Next')
 })
-const server = createServer((request, response) => void handler(request, response))
 const send = (path: string, init: RequestInit) =>
   fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`, { method: 'POST', ...init })
 

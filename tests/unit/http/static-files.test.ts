@@ -24,10 +24,7 @@ beforeAll(async () => {
     mkdirSync(join(builds, path, '..'), { recursive: true })
     writeFileSync(join(builds, path), text)
   }
-  const answer = makeStaticFileHandler(join(builds, 'new'), builds)
-  server = createServer(async (request, response) => {
-    if (!(await answer(request, response))) response.end('from Next')
-  })
+  server = createServer(makeStaticFileHandler(join(builds, 'new'), builds))
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
 })
@@ -67,9 +64,8 @@ it('sends Brotli once it is ready, unless the client refuses it', async () => {
   expect(await askWith('gzip;q=0.0')).toMatchObject({ encoding: undefined })
 })
 
-it('serves files of earlier builds, refuses unknown ones, and leaves pages to Next', async () => {
+it('serves files of earlier builds, and refuses unknown ones', async () => {
   expect(await ask('chunks/c.css')).toMatchObject({ status: 200, text: 'p {}' })
   expect(await ask('chunks/none.js')).toMatchObject({ status: 404, text: 'Not Found', cache: 'no-store' })
   expect(await ask('chunks')).toMatchObject({ status: 404, text: 'Not Found' })
-  expect(await ask('../../about')).toMatchObject({ status: 200, text: 'from Next' })
 })
