@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import type { PagePosition } from '#lib/paging'
 import { t } from '#lib/translation/t'
 
-type Props = {
-  page: number
-  pages: number
+type Props = PagePosition & {
   href: (page: number) => string
   /** The accessible name, which distinguishes two pagers on the same page. */
   label?: string

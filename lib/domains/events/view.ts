@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { withoutPictures } from '#lib/markdown/without-pictures'
+import type { PagePosition } from '#lib/paging'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
@@ -22,7 +23,7 @@ export type PoolView = Pools[SeatMode]
 
 export const eventsPerPage = 20
 
-export type EventsPage = { events: EventView[]; page: number; pages: number; total: number }
+export type EventsPage = PagePosition & { events: EventView[]; total: number }
 
 /** The position of an event in the API’s list, after which the next page starts. */
 export type EventCursor = { startsAt: string; id: string }

@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import {
@@ -33,7 +34,7 @@ export type FailedMail = FailedRow & { mayResend: boolean }
 export async function getFailedMails(
   actor: Actor,
   page = 1,
-): Promise<Result<{ mails: FailedMail[]; page: number; pages: number; resendable: number }>> {
+): Promise<Result<PagePosition & { mails: FailedMail[]; resendable: number }>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const [found, resendable] = await Promise.all([listFailedMails(page), countResendableMails()])
   return ok({
@@ -109,10 +110,9 @@ export async function getLocalMail(to?: string): Promise<LocalMails> {
 const localPageSize = 50
 
 /** Returns a page of local mode's mailbox, newest first, or the last page if `wanted` is too high. */
-export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMails; page: number; pages: number }> {
-  const pages = Math.max(1, Math.ceil((await countLocalMail()) / localPageSize))
-  const page = Math.min(wanted, pages)
-  return { mails: await listLocalMail({ skip: (page - 1) * localPageSize, take: localPageSize }), page, pages }
+export async function getLocalMailPage(wanted: number): Promise<PagePosition & { mails: LocalMails }> {
+  const { page, pages, offset } = pageOf(await countLocalMail(), wanted, localPageSize)
+  return { mails: await listLocalMail({ skip: offset, take: localPageSize }), page, pages }
 }
 
 export type RetryingMails = { count: number; reason: string }

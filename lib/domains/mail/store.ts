@@ -1,5 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { type OutgoingMail, Prisma } from '#lib/db/generated/client'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { type MailErrorColumns, type MailFailure, mailErrorColumns } from './rules-delivery-failures.ts'
 import { mailKindsWith } from './rules-kind-traits.ts'
 
@@ -106,16 +107,15 @@ const pageSize = 50
 /** One page of the undeliverable emails, newest first. Returns the last page if page `wanted` doesn't exist. */
 export async function listFailedMails(
   wanted: number,
-): Promise<{ mails: (FailedRow & MailErrorColumns)[]; page: number; pages: number }> {
+): Promise<PagePosition & { mails: (FailedRow & MailErrorColumns)[] }> {
   const where = { failedAt: { not: null } }
-  const pages = Math.max(1, Math.ceil((await db().outgoingMail.count({ where })) / pageSize))
-  const page = Math.min(wanted, pages)
+  const { page, pages, offset } = pageOf(await db().outgoingMail.count({ where }), wanted, pageSize)
   const mails = await db().outgoingMail.findMany({
     where,
     select: { id: true, kind: true, recipient: true, failedAt: true, lastError: true, ...mailErrorColumns },
     orderBy: [{ failedAt: 'desc' }, { id: 'asc' }],
     take: pageSize,
-    skip: (page - 1) * pageSize,
+    skip: offset,
   })
   return { mails, page, pages }
 }

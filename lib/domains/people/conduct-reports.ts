@@ -9,6 +9,7 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Report } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { paths } from '#lib/paths'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -66,10 +67,7 @@ export type ReportView = {
 }
 
 /** A page of reports, for organizers. */
-export async function getReports(
-  actor: Actor,
-  page = 1,
-): Promise<Result<{ reports: ReportView[]; page: number; pages: number }>> {
+export async function getReports(actor: Actor, page = 1): Promise<Result<PagePosition & { reports: ReportView[] }>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can read reports.'))
   return ok(await listReports(page))
 }
@@ -126,13 +124,12 @@ async function findReport(id: string): Promise<Report | null> {
 const pageSize = 50
 
 /** A page of reports: open ones first, then newest first. A page number beyond the end returns the last page. */
-async function listReports(wanted: number): Promise<{ reports: Report[]; page: number; pages: number }> {
-  const pages = Math.max(1, Math.ceil((await db().report.count()) / pageSize))
-  const page = Math.min(wanted, pages)
+async function listReports(wanted: number): Promise<PagePosition & { reports: Report[] }> {
+  const { page, pages, offset } = pageOf(await db().report.count(), wanted, pageSize)
   const reports = await db().report.findMany({
     orderBy: [{ closedAt: { sort: 'desc', nulls: 'first' } }, { createdAt: 'desc' }, { id: 'asc' }],
     take: pageSize,
-    skip: (page - 1) * pageSize,
+    skip: offset,
   })
   return { reports, page, pages }
 }

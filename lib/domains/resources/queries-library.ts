@@ -21,6 +21,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { ok, type Result } from '#lib/result'
 import { noSuchResource } from './commands-resources.ts'
 
@@ -47,9 +48,9 @@ export async function getLibrary(
   const [counts, requestedItems] = await Promise.all([countItems(which, kind), read(filters.page ?? 1)])
 
   // A bookmarked or shared link may ask for a page that no longer exists, so fall back to the last page.
-  const page = Math.min(filters.page ?? 1, counts.pages)
+  const { page, pages } = pageOf(counts.found, filters.page ?? 1, perPage)
   const items = requestedItems.length === 0 && counts.found > 0 ? await read(page) : requestedItems
-  return { ...counts, items, page }
+  return { ...counts, items, page, pages }
 }
 
 /** The whole library, if its first page shows `shownIds`. That page has no items here, and later ones have the rest. */
@@ -61,8 +62,8 @@ export async function getRestOfLibrary(
   const drafts = mayEditLibrary(actor)
   const counts = await countItems({ drafts })
 
-  const pages = 1 + Math.ceil((counts.found - shownIds.size) / perPage)
-  const page = Math.min(askedPage, pages)
+  // The first page counts as a full one, however many items it shows.
+  const { page, pages } = pageOf(perPage + counts.found - shownIds.size, askedPage, perPage)
   if (page === 1) return { ...counts, items: [], page, pages }
 
   const range = { offset: (page - 2) * perPage, limit: perPage }
@@ -84,7 +85,10 @@ export async function getRecommendedBooks(actor: Actor): Promise<Pick<Library, '
   return { items: recommended.slice(0, booksRecommended), found }
 }
 
-async function countItems(which: store.Selection, onlyKind?: LibraryKind): Promise<Omit<Library, 'items' | 'page'>> {
+async function countItems(
+  which: store.Selection,
+  onlyKind?: LibraryKind,
+): Promise<Omit<Library, 'items' | keyof PagePosition>> {
   const [counts, hasMentions] = await Promise.all([
     store.countLibraryItemsByKind(db(), which),
     store.hasMentionedItems(db(), { ...which, kinds: onlyKind && [onlyKind] }),
@@ -92,8 +96,7 @@ async function countItems(which: store.Selection, onlyKind?: LibraryKind): Promi
 
   const kinds = libraryKindOrder.map((kind) => ({ kind, count: counts.get(kind) ?? 0 }))
   const found = sumOf(counts, onlyKind ? [onlyKind] : libraryKindOrder)
-  const pages = Math.max(1, Math.ceil(found / perPage))
-  return { found, kinds: kinds.filter(({ count }) => count > 0), hasMentions, pages }
+  return { found, kinds: kinds.filter(({ count }) => count > 0), hasMentions }
 }
 
 const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[]) =>

@@ -1,6 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { pageOf } from '#lib/paging'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { type AuditPage, type AuditRow, type AuditSubject, auditPageSize } from './schema-audit.ts'
@@ -13,8 +14,7 @@ export async function getAuditLog(
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const range = (page: number) => ({ limit: auditPageSize, offset: (page - 1) * auditPageSize })
   const asked = await listAuditEntries(filter.subject, range(filter.page))
-  const pages = Math.max(1, Math.ceil(asked.total / auditPageSize))
-  const page = Math.min(filter.page, pages)
+  const { page, pages } = pageOf(asked.total, filter.page, auditPageSize)
   const { rows, total } = page === filter.page ? asked : await listAuditEntries(filter.subject, range(page))
   return ok({ rows, page, pages, total })
 }

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { AuditAction, AuditActions } from '#lib/auth/audit-log'
+import type { PagePosition } from '#lib/paging'
 
 export const auditSubjects = [
   'event',
@@ -38,7 +39,7 @@ export type AuditRow = {
   whom: string | null
 }
 
-export type AuditPage = { rows: AuditRow[]; page: number; pages: number; total: number }
+export type AuditPage = PagePosition & { rows: AuditRow[]; total: number }
 
 /** The filter and page in the URL of the audit log. Invalid values are ignored. */
 export const auditQuery = z.object({

@@ -2,6 +2,7 @@ import type { RsvpState, RsvpStatus } from '#domains/events/rules-guest-state'
 import type { Answer } from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { perLanguage } from '#lib/language'
+import type { PagePosition } from '#lib/paging'
 import { t } from '#lib/translation/t'
 
 export const guestStateLabels = perLanguage(
@@ -79,10 +80,8 @@ export function guestDisplayName({ name, email }: { name: string; email: string 
   return name || email || t('No name yet')
 }
 
-export type GuestsPage = {
+export type GuestsPage = PagePosition & {
   guests: ManagedGuest[]
-  page: number
-  pages: number
   found: number
   /** Whether no one matches the search, so that the list has people with similar names instead. */
   similar: boolean

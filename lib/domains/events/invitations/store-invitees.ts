@@ -3,6 +3,7 @@ import { personMatchesSql } from '#domains/search/store'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { cantMakeItSql } from './store-cant-make-it.ts'
 
 // The table `Invitation`: who was invited to an event, and what they answered.
@@ -58,7 +59,7 @@ const groupSql = (eventId: string, answer: InvitationAnswer) =>
 /** `hasRsvp` is true for someone who said no by canceling their RSVP. */
 export type ListedInvitee = Pick<Invitee, 'name' | 'email'> & { hasRsvp: boolean }
 
-export type InviteesPage = { people: ListedInvitee[]; page: number; pages: number; found: number }
+export type InviteesPage = PagePosition & { people: ListedInvitee[]; found: number }
 
 const pageSize = 50
 
@@ -72,14 +73,13 @@ export async function listByAnswer(
   const matches = Prisma.sql`${groupSql(eventId, answer)} g WHERE ${personMatchesSql(Prisma.sql`g`, search)}`
 
   const [{ found }] = await tx.$queryRaw<[{ found: number }]>`SELECT count(*)::int AS "found" FROM ${matches}`
-  const pages = Math.max(1, Math.ceil(found / pageSize))
-  const page = Math.min(wanted, pages)
+  const { page, pages, offset } = pageOf(found, wanted, pageSize)
 
   const people = await tx.$queryRaw<ListedInvitee[]>`
     SELECT g.*, EXISTS (SELECT FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
                          WHERE r."eventId" = ${eventId}::uuid AND p."email" = g."email") AS "hasRsvp"
       FROM ${matches} ORDER BY ${alphabeticalSql('coalesce(g."name", g."email")')}, g."email"
-     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+     LIMIT ${pageSize} OFFSET ${offset}`
   return { people, page, pages, found }
 }
 

@@ -8,6 +8,7 @@ import {
   eventsPerPage,
 } from '#domains/events/view'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { pageOf } from '#lib/paging'
 import * as rows from './store.ts'
 
 /** The event with the latest start, including drafts, to prefill the form for the next one. Null if there is none. */
@@ -34,9 +35,7 @@ export async function getEventsPage(
 ): Promise<EventsPage> {
   const which = { ahead: side === 'upcoming', drafts: isOrganizer(actor), among }
   const total = await rows.countEvents(which)
-  const pages = Math.max(1, Math.ceil(total / eventsPerPage))
-  const page = Math.min(wanted, pages)
-  const offset = (page - 1) * eventsPerPage
+  const { page, pages, offset } = pageOf(total, wanted, eventsPerPage)
   return { events: await rows.listEvents({ ...which, limit: eventsPerPage, offset }), page, pages, total }
 }
 

@@ -5,6 +5,7 @@ import { findEvent } from '#domains/events/store'
 import type { DeliveryStatus } from '#domains/mail/rules'
 import type { Actor } from '#lib/auth/actor'
 import { isId } from '#lib/ids'
+import type { PagePosition } from '#lib/paging'
 import { ok, type Result } from '#lib/result'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, messageNotFoundError } from './rules.ts'
@@ -38,11 +39,10 @@ export type ApiMessage = Record<Audience, boolean> & {
   time: string | undefined
   email: { subject: string; text: string; html: string }
   outcome:
-    | (DeliveryCounts & {
-        recipients: { email: string; state: DeliveryStatus; error: string | null }[]
-        page: number
-        pages: number
-      })
+    | (DeliveryCounts &
+        PagePosition & {
+          recipients: { email: string; state: DeliveryStatus; error: string | null }[]
+        })
     | null
 }
 

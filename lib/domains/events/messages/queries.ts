@@ -14,6 +14,7 @@ import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { formatTimeInput } from '#lib/time/date-format'
@@ -73,7 +74,7 @@ export type MessageView = {
   counts: Record<Audience, number>
   /** The tags to choose from: all that are in use, plus the message's saved tag. */
   tags: store.TagCount[]
-  outcome: { counts: store.DeliveryCounts; rows: RecipientDelivery[]; page: number; pages: number } | null
+  outcome: (PagePosition & { counts: store.DeliveryCounts; rows: RecipientDelivery[] }) | null
   /** The message as plain text, to post on other sites. Null unless it is saved and its event is public. */
   post: string | null
 }
@@ -125,9 +126,9 @@ export async function countAudiences(eventId: string | null): Promise<Record<Aud
 
 async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable<MessageView['outcome']>> {
   const counts = await store.countDeliveries(id)
-  const pages = store.countDeliveryPages(counts)
-  const page = Math.min(wanted, pages)
-  const found = await store.listDeliveries(id, page)
+  const total = counts.sent + counts.waiting + counts.failed + counts.dropped
+  const { page, pages, offset } = pageOf(total, wanted, store.deliveriesPerPage)
+  const found = await store.listDeliveries(id, offset)
   const rows = found.map((mail) => ({
     id: mail.id,
     recipient: mail.recipient,

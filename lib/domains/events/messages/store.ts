@@ -168,18 +168,14 @@ export async function countDeliveries(messageId: string): Promise<DeliveryCounts
   return rows[0] ?? { sent: 0, waiting: 0, failed: 0, dropped: 0 }
 }
 
-const pageSize = 50
+export const deliveriesPerPage = 50
 
 /** A page of a message’s emails: failed ones first, then unsent ones. */
-export async function listDeliveries(messageId: string, page: number): Promise<Delivery[]> {
+export async function listDeliveries(messageId: string, offset: number): Promise<Delivery[]> {
   return db().$queryRaw<Delivery[]>`
     SELECT m."id", m."kind", m."recipient", m."sentAt", m."droppedAt", m."failedAt", m."lastError",
            m."errorCause", m."errorSetting", m."errorCommand", m."errorResponse"
       FROM ${emailsOf(messageId)}
      ORDER BY m."failedAt" IS NULL, m."sentAt" IS NOT NULL, m."recipient", m."id"
-     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
-}
-
-export function countDeliveryPages({ sent, waiting, failed, dropped }: DeliveryCounts): number {
-  return Math.max(1, Math.ceil((sent + waiting + failed + dropped) / pageSize))
+     LIMIT ${deliveriesPerPage} OFFSET ${offset}`
 }

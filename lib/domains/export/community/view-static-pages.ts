@@ -8,6 +8,7 @@ import { curveStages } from '#domains/resources/tags/view'
 import type { SiteTextKey, SiteTexts, SiteView } from '#domains/site/view'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
+import { pageOf } from '#lib/paging'
 import { formatNumber } from '#lib/text/wording'
 import { formatDay, formatEventTime, formatMonth, type HourCycle, zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
@@ -87,7 +88,7 @@ function paginate<Row>(
   rows: readonly Row[],
   sectionsOf: (rows: Row[]) => Section[],
 ): StaticPage[] {
-  const length = Math.max(1, Math.ceil(rows.length / itemsPerPage))
+  const { pages: length } = pageOf(rows.length, 1, itemsPerPage)
   const pathOf = (at: number) => (at === 0 ? path : `${path}-${at + 1}`)
   return Array.from({ length }, (_, at) => {
     const items = [

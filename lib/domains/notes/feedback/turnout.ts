@@ -6,6 +6,7 @@ import type { EventView } from '#domains/events/view'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
+import type { PagePosition } from '#lib/paging'
 import { readRatings } from './feedback.ts'
 
 /** Statistics for a past event. The numbers of seats taken and of attendees are in `event.going` and `event.came`. */
@@ -19,7 +20,7 @@ export type Turnout = {
   rating: number | null
 }
 
-export type TurnoutPage = { events: Turnout[]; page: number; pages: number }
+export type TurnoutPage = PagePosition & { events: Turnout[] }
 
 const perPage = 12
 
@@ -50,8 +51,9 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
 }
 
-async function readPastEventsPage(wanted: number): Promise<{ ids: string[]; page: number; pages: number }> {
-  const [found] = await db().$queryRaw<{ ids: string[]; page: number; pages: number }[]>`
+/** Chooses the page as `pageOf` does, but in SQL, which saves a statement. */
+async function readPastEventsPage(wanted: number): Promise<PagePosition & { ids: string[] }> {
+  const [found] = await db().$queryRaw<(PagePosition & { ids: string[] })[]>`
     WITH past AS (SELECT "id", "startsAt" FROM "Event" e WHERE event_is_published(e) AND "overAt" <= ${new Date()})
     SELECT pages, page, ARRAY(
       SELECT "id"::text FROM past ORDER BY "startsAt" DESC, "id" DESC LIMIT ${perPage} OFFSET (page - 1) * ${perPage}) AS ids

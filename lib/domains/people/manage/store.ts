@@ -3,6 +3,7 @@ import { hasSimilarNameSql, personMatchesSql } from '#domains/search/store'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { pageOf } from '#lib/paging'
 import {
   type ListedPerson,
   type ManagedPerson,
@@ -104,8 +105,8 @@ async function readPeoplePage(
       FROM page ORDER BY ${order}`
 
   const found = people[0]?.found ?? 0
-  const pages = Math.max(1, Math.ceil(found / pageSize))
-  return { people, page: Math.min(wanted, pages), pages, found }
+  const { page, pages } = pageOf(found, wanted, pageSize)
+  return { people, page, pages, found }
 }
 
 /** A person's details for organizers. Also finds blocked people. */

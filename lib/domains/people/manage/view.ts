@@ -1,3 +1,5 @@
+import type { PagePosition } from '#lib/paging'
+
 export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'unsubscribed', 'removed'] as const
 export type PeopleFilter = (typeof peopleFilters)[number]
 
@@ -36,10 +38,8 @@ export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt
 /** The filters for the list of people. `search` matches words of a name, email address or tag. */
 export type PeopleQuery = { search: string; show: PeopleFilter; sort?: PeopleSort | undefined; page: number }
 
-export type PeoplePage = {
+export type PeoplePage = PagePosition & {
   people: ListedPerson[]
-  page: number
-  pages: number
   /** The number of search results. */
   found: number
   /** True if no one matched the search exactly, so the list shows people with similar names. */

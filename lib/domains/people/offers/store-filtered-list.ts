@@ -1,5 +1,6 @@
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { pageOf } from '#lib/paging'
 import { offerStateOf, type StoredState, storedStates } from './rules-states.ts'
 import type { OfferFilter, OfferListQuery } from './schema.ts'
 import { isTalkRequestSql } from './store-talk-matches.ts'
@@ -20,15 +21,14 @@ export async function listOffers({ state, page: wanted, ...filter }: OfferListOp
      WHERE ${where} GROUP BY 1, 2, 3`
   const counts = { new: 0, talking: 0, planned: 0, done: 0, declined: 0 }
   for (const row of rows) counts[offerStateOf(row)] += row.count
-  const pages = Math.max(1, Math.ceil(counts[state] / pageSize))
-  const page = Math.min(wanted, pages)
+  const { page, pages, offset } = pageOf(counts[state], wanted, pageSize)
   const { state: stored, planned = null, declined = null } = storedStates[state]
   const found = await db().$queryRaw<Row[]>`
     SELECT "id", "kind", "name", "email", "answers", "confirmedAt", "state"::text AS "state", "planned", "declined"
       FROM "Offer"
      WHERE ${where} AND "state" = ${stored}::"OfferState" AND "planned" = coalesce(${planned}, "planned")
        AND "declined" = coalesce(${declined}, "declined")
-     ORDER BY "confirmedAt" DESC, "id" LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+     ORDER BY "confirmedAt" DESC, "id" LIMIT ${pageSize} OFFSET ${offset}`
   const unconfirmed = await db().offer.count({ where: { confirmedAt: null } })
   const offers = found.map(({ planned: _planned, declined: _declined, ...row }) => ({ ...row, state }))
   return { offers, page, pages, counts, unconfirmed }

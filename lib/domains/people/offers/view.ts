@@ -1,4 +1,5 @@
 import { perLanguage } from '#lib/language'
+import type { PagePosition } from '#lib/paging'
 import { tIn } from '#lib/translation/t'
 import type { OfferKind } from './view-forms.ts'
 
@@ -47,10 +48,8 @@ export type MatchedTalk = { id: string; name: string; topic: string }
 /** A talk request matched with a talk offer. `introducedAt` is when organizers emailed both people. */
 export type TalkMatch = { learn: MatchedTalk; explain: MatchedTalk; introducedAt: Date | null }
 
-export type OfferPage = {
+export type OfferPage = PagePosition & {
   offers: ListedOffer[]
-  page: number
-  pages: number
   counts: Record<OfferState, number>
   /** The number of offers whose email address is not confirmed yet. */
   unconfirmed: number

@@ -1,6 +1,7 @@
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
+import { pageOf } from '#lib/paging'
 import type {
   FormSource,
   Subscriber,
@@ -180,11 +181,10 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
     countSubscribersWhere(filterConditions.ended),
     countUnconfirmedSubscribers(),
   ])
-  const pages = Math.max(1, Math.ceil(found / pageSize))
-  const page = Math.min(wanted, pages)
+  const { page, pages, offset } = pageOf(found, wanted, pageSize)
   const rows = await db().$queryRaw<Subscriber[]>`
     SELECT * FROM ${subscribers} WHERE ${where}
-     ORDER BY coalesce("endedAt", "confirmedAt") DESC, "email" LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
+     ORDER BY coalesce("endedAt", "confirmedAt") DESC, "email" LIMIT ${pageSize} OFFSET ${offset}`
   return { subscribers: rows, page, pages, found, counts: { subscribed, ended }, unconfirmed }
 }
 

@@ -1,4 +1,5 @@
 import { perLanguage } from '#lib/language'
+import type { PagePosition } from '#lib/paging'
 import { t } from '#lib/translation/t'
 
 /** The places on the site that have a form to subscribe to emails about future events. */
@@ -35,10 +36,8 @@ export type UnconfirmedImports = { count: number; emails: string[] }
 /** The filters for the list of subscribers. `search` matches part of an email address or name. */
 export type SubscribersQuery = { search: string; show: SubscriberFilter; page: number }
 
-export type SubscribersPage = {
+export type SubscribersPage = PagePosition & {
   subscribers: Subscriber[]
-  page: number
-  pages: number
   /** The number of search results. */
   found: number
   counts: Record<SubscriberFilter, number>

@@ -1,4 +1,5 @@
 import { perLanguage } from '#lib/language'
+import type { PagePosition } from '#lib/paging'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import type { SavedResource } from './rules-fields.ts'
@@ -46,14 +47,12 @@ export type LibraryItem = Omit<SavedResource, 'kind'> & {
 } & ({ kind: ResourceKind; page: null } | { kind: 'page'; page: { kind: EntryKind; words: number; draft: boolean } })
 
 /** One page of the library. `found` counts all matches; `kinds` counts them per kind, ignoring the kind filter. */
-export type Library = {
+export type Library = PagePosition & {
   items: LibraryItem[]
   found: number
   kinds: { kind: LibraryKind; count: number }[]
   /** Whether notes or a page mention any of the matches. */
   hasMentions: boolean
-  page: number
-  pages: number
 }
 
 /** A shelf is a section with the first few items of a filtered list. */

@@ -6,6 +6,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/outgoing/fetch-external-page'
 import { enqueueJob } from '#lib/jobs/queue'
+import { pageOf } from '#lib/paging'
 import { ok, type Result } from '#lib/result'
 import { classifyLinkProblem, type DeadLink, deadProblems, type LinkProblem, type LinkReport } from './view.ts'
 
@@ -63,9 +64,8 @@ const perPage = 50
 export async function getDeadLinkReport(actor: Actor, requestedPage = 1): Promise<Result<LinkReport>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const counts = await countLinkCheckResults(db())
-  const pages = Math.max(1, Math.ceil((counts.dead + counts.unknown) / perPage))
-  const page = Math.min(requestedPage, pages)
-  return ok({ ...counts, page, pages, links: await listDeadLinks(db(), (page - 1) * perPage, perPage) })
+  const { page, pages, offset } = pageOf(counts.dead + counts.unknown, requestedPage, perPage)
+  return ok({ ...counts, page, pages, links: await listDeadLinks(db(), offset, perPage) })
 }
 
 async function markAllLinksUnchecked(tx: Tx): Promise<void> {

@@ -1,4 +1,5 @@
 import { perLanguage } from '#lib/language'
+import type { PagePosition } from '#lib/paging'
 import { t } from '#lib/translation/t'
 
 /** The label for each link problem. The keys are stored; in old rows, `silent` can mean any failed request. */
@@ -44,7 +45,7 @@ export function classifyLinkProblem(outcome: number | string): LinkProblem | nul
 export type DeadLink = { id: string; title: string; url: string; problem: LinkProblem }
 
 /** `total` is 0 if no link check has run. The latest check is still running while `checked` < `total`. */
-export type LinkReport = {
+export type LinkReport = PagePosition & {
   total: number
   checked: number
   lastAt: Date | null
@@ -53,6 +54,4 @@ export type LinkReport = {
   unknown: number
   /** One page of the dead links and the links that we couldn't check, dead ones first. */
   links: DeadLink[]
-  page: number
-  pages: number
 }

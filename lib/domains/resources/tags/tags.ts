@@ -9,6 +9,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { perLanguage } from '#lib/language'
+import { type PagePosition, pageOf } from '#lib/paging'
 import { searchText } from '#lib/text/schemas'
 import { byName } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
@@ -72,13 +73,10 @@ export async function getHasAdoptionCurve(): Promise<boolean> {
   return (await db().tag.findFirst({ where: { stage: { not: null } }, select: { key: true } })) !== null
 }
 
-export async function getTags(
-  requestedPage = 1,
-): Promise<{ placed: TagItem[]; tags: TagItem[]; page: number; pages: number }> {
+export async function getTags(requestedPage = 1): Promise<PagePosition & { placed: TagItem[]; tags: TagItem[] }> {
   const [placed, count] = await Promise.all([listTagsOnAdoptionCurve(db()), db().tag.count()])
-  const pages = Math.max(1, Math.ceil(count / tagsPerPage))
-  const page = Math.min(requestedPage, pages)
-  return { placed, page, pages, tags: await listTags(db(), (page - 1) * tagsPerPage, tagsPerPage) }
+  const { page, pages, offset } = pageOf(count, requestedPage, tagsPerPage)
+  return { placed, page, pages, tags: await listTags(db(), offset, tagsPerPage) }
 }
 
 const itemColumns = { key: true, name: true, stage: true, uses: true } as const
