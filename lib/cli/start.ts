@@ -10,8 +10,8 @@ import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { findBinariesForDataFolder } from '#lib/db/embedded/postgres-launch-config'
-import { isProcessWithSignatureAlive } from '#lib/db/embedded/processes'
 import { checkMigratable } from '#lib/db/migrate/migrate'
+import { isProcessWithSignatureAlive } from '../programs/processes.mjs'
 
 // npm start: installs, builds and runs a site on a machine that has only Node. If the site (same data folder and port)
 // is already running, this upgrades it: it builds and migrates, then has the site's supervisor start the new version.

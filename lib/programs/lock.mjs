@@ -3,6 +3,7 @@ import { linkSync, readFileSync, renameSync, rmSync, statSync, utimesSync, write
 import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
 import { printProgress } from './output.mjs'
+import { isProcessAlive } from './processes.mjs'
 
 const HEARTBEAT_MS = 1_000
 const STALE_MS = 15_000
@@ -63,23 +64,14 @@ function tryCreateLockFile(file) {
 function removeStaleLock(file) {
   try {
     const holder = readFileSync(file, 'utf8')
-    if (isProcessAlive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
+    // A lock file without a process id is still being written, so only its age can make it stale.
+    const mayBeHeld = !Number(holder) || isProcessAlive(Number(holder))
+    if (mayBeHeld && Date.now() - statSync(file).mtimeMs < STALE_MS) return
     const aside = `${file}.${process.pid}`
     renameSync(file, aside)
     if (readFileSync(aside, 'utf8') !== holder) linkSync(aside, file)
     rmSync(aside)
   } catch {
     // Another process removed the lock file first. The caller then tries to take the lock again.
-  }
-}
-
-/** @type {(pid: number) => boolean} */
-function isProcessAlive(pid) {
-  if (!pid) return true // The lock file has no process id yet, so only its age can make it stale.
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM'
   }
 }

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { environmentNames, settingProblemsOf } from '../../env-rules.mjs'
+import { isProcessWithSignatureAlive } from '../../programs/processes.mjs'
 import { accountNameOf, commandLineOf, quoted } from './command-line.mjs'
 import { decodeFile, envFileWarningsOf, readEnvironmentText, trailingCommentWarning } from './env-file.mjs'
 
@@ -179,7 +180,7 @@ function findSiteSettings(command, env, place) {
     ({ data, port }) =>
       (!env.QUORUM_DATA || resolve(home, env.QUORUM_DATA) === data) && (!env.PORT || Number(env.PORT) === port),
   )
-  const running = sites.filter(({ signature }) => isProcessAlive(signature))
+  const running = sites.filter(({ signature }) => isProcessWithSignatureAlive(signature))
   if (new Set(running.map(({ data }) => data)).size > 1)
     throw new SettingsError(
       `More than one site runs from this folder. Name the one you mean:\n${running
@@ -211,26 +212,6 @@ function readStartedSites(home) {
     .map((name) => join(folder, name))
     .sort((left, right) => statSync(right).mtimeMs - statSync(left).mtimeMs)
     .map((file) => JSON.parse(readFileSync(file, 'utf8')))
-}
-
-/**
- * Whether a process is alive. `signature` is `PID-STARTTIME`, as written by lib/db/embedded/processes.ts. STARTTIME is
- * 0 on systems that don't report it.
- * @type {(signature: string) => boolean}
- */
-function isProcessAlive(signature) {
-  const [pid, startedAt] = signature.split('-')
-  try {
-    process.kill(Number(pid), 0)
-  } catch (error) {
-    if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EPERM') return false
-  }
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] === startedAt
-  } catch {
-    return startedAt === '0'
-  }
 }
 
 /**

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync,
 import { rm } from 'node:fs/promises'
 import { enableCompileCache } from 'node:module'
 import { join } from 'node:path'
-import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive, processSignature } from '../../programs/processes.mjs'
 
 // Each build has its own folder, named after a hash of its sources. So a running site keeps its files during the next build,
 // and returning to an earlier commit reuses its build.

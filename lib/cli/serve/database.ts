@@ -1,5 +1,6 @@
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { log } from '#lib/log'
+import { isProcessAlive } from '../../programs/processes.mjs'
 
 const CHECK_INTERVAL_MS = 1_000
 
@@ -39,14 +40,4 @@ export async function superviseDatabase(folder: string): Promise<SupervisedDatab
     await current.stop()
   }
   return { url, port, version, reused, stop }
-}
-
-function isProcessAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    // The process exists but belongs to another account.
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
-  }
 }

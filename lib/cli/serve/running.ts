@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataFolder, home, root } from '#lib/cli/command/data-folder'
-import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, siteModeOf } from '#lib/env'
+import { isProcessWithSignatureAlive, processSignature } from '../../programs/processes.mjs'
 
 /**
  * The site that runs on a port. `signature` identifies its process by id and start time. `keeper` is the signature of

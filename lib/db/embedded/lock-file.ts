@@ -1,8 +1,8 @@
 import { link, readFile, readlink, rename, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDiskFull } from '#lib/db/disk-space'
+import { isProcessWithSignatureAlive, processSignature } from '../../programs/processes.mjs'
 import { EmbeddedError } from './error.ts'
-import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 

@@ -5,16 +5,12 @@ import { realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
+import { isProcessAlive } from '../../programs/processes.mjs'
 import { EmbeddedError } from './error.ts'
 import { clusterFolderOf } from './init-postgres-cluster.ts'
 import { choosePort, isPortFree } from './port.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './postgres-launch-config.ts'
-import {
-  findPostmastersByDataFolder,
-  isProcessAlive,
-  postgresArgNamingDataFolder,
-  processesWorkingInFolder,
-} from './processes.ts'
+import { findPostmastersByDataFolder, postgresArgNamingDataFolder, processesWorkingInFolder } from './processes.ts'
 
 export type Postmaster = { pid: number; port: number }
 

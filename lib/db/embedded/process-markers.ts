@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
+import { isProcessWithSignatureAlive, processSignature } from '../../programs/processes.mjs'
 
 // `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
 // the database, and the last to leave stops it. The files of killed processes are ignored.

@@ -1,26 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { pid as ownId, platform } from 'node:process'
-
-/** Whether a process with this id exists and is not a zombie. */
-export function isProcessAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
-  }
-  return readProcessStat(pid)?.state !== 'Z'
-}
-
-/** Identifies a process by its id and, if available, its start time, because process ids are reused. */
-export function processSignature(pid: number): string {
-  return `${pid}-${readProcessStat(pid)?.startedAt ?? 0}`
-}
-
-export function isProcessWithSignatureAlive(written: string): boolean {
-  const pid = Number.parseInt(written, 10)
-  return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
-}
+import { isProcessAlive } from '../../programs/processes.mjs'
 
 /**
  * The ids of processes whose working directory is `folder`, or undefined without /proc. PostgreSQL's processes use
@@ -67,17 +48,6 @@ function commandLineOfProcess(pid: number): string[] {
 function workingFolderOfProcess(pid: number): string | undefined {
   try {
     return readlinkSync(`/proc/${pid}/cwd`)
-  } catch {
-    return undefined
-  }
-}
-
-/** The state and start time: fields 3 and 22 of /proc/<pid>/stat. Field 2 may contain spaces and parentheses. */
-function readProcessStat(pid: number): { state: string; startedAt: string } | undefined {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-    return { state: fields[0] ?? '', startedAt: fields[19] ?? '' }
   } catch {
     return undefined
   }

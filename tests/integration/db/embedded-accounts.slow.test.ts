@@ -7,13 +7,13 @@ import { findBinaries } from '#lib/db/embedded/binaries'
 import { copyPostgresBinaries } from '#lib/db/embedded/copy-binaries'
 import { chooseLaunchConfig } from '#lib/db/embedded/postgres-launch-config'
 import { canEnterFolder } from '#lib/db/embedded/postgres-os-user'
-import { isProcessAlive } from '#lib/db/embedded/processes'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { runEmbedded } from '#tests/integration/db/run-embedded'
 import { rowsOf } from '#tests/support/database/rows'
 import { fakePrograms } from '#tests/support/runner/fake-programs'
 import { needs } from '#tests/support/runner/needs'
 import { findProgram } from '../../../lib/programs/install.mjs'
+import { isProcessAlive } from '../../../lib/programs/processes.mjs'
 
 const isRoot = process.getuid?.() === 0
 const nobody = { uid: 65534, gid: 65534 }

@@ -11,11 +11,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/init-postgres-cluster'
 import { chooseLaunchConfig, setFolderOwner } from '#lib/db/embedded/postgres-launch-config'
 import { acceptsConnections, findPostmaster, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
-import { isProcessAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { runEmbedded } from '#tests/integration/db/run-embedded'
 import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-programs'
 import { needs } from '#tests/support/runner/needs'
+import { isProcessAlive } from '../../../lib/programs/processes.mjs'
 
 let folder: string
 

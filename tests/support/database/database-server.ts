@@ -6,6 +6,7 @@ import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/s
 import { migrate } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/read-migration-files'
 import { workersHere } from '#tests/support/runner/workers'
+import { isProcessAlive } from '../../../lib/programs/processes.mjs'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -60,12 +61,7 @@ async function dropDatabases(client: Client, which: (name: string) => boolean): 
 function isLeftover(name: string): boolean {
   const pid = Number(/^quorum_test_(\d+)_/.exec(name)?.[1])
   if (!pid || pid === process.pid) return Boolean(pid)
-  try {
-    process.kill(pid, 0)
-    return false
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ESRCH'
-  }
+  return !isProcessAlive(pid)
 }
 
 async function databases(client: Client): Promise<string[]> {

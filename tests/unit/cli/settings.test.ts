@@ -4,9 +4,9 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { processSignature } from '#lib/db/embedded/processes'
 import { needsProc } from '#tests/support/runner/needs'
 import { resolveSettings } from '../../../lib/cli/bootstrap/settings.mjs'
+import { processSignature } from '../../../lib/programs/processes.mjs'
 
 let home: string
 let units: string

@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { fail, ok, type Result } from '#lib/result'
+import { isProcessWithSignatureAlive, processSignature } from '../../../programs/processes.mjs'
 import type { SaveFile } from './view-export-files.ts'
 
 // Not translated in this file: only the command prints these messages.
