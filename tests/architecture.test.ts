@@ -5,7 +5,7 @@ import { ownEventFilters } from '#tests/architecture/event-status'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/architecture/files'
 import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#tests/architecture/imports'
 import { maxLooseFiles, topLevel } from '#tests/architecture/layout'
-import { fetchWrappers, pathPatterns, responsePatches } from '#tests/architecture/owners'
+import { fetchWrappers, lengthsOfTime, pathPatterns, responsePatches } from '#tests/architecture/owners'
 import * as check from '#tests/architecture/text'
 import { needs } from '#tests/support/runner/needs'
 
@@ -73,6 +73,7 @@ describe('the file tree', () => {
   it('changes the response’s methods in one module', () => expect(all(responsePatches)).toEqual([]))
   it('names the classes of addresses in one module', () => expect(all(pathPatterns)).toEqual([]))
   it('wraps `fetch` in one module', () => expect(all(fetchWrappers)).toEqual([]))
+  it('has the lengths of a minute, an hour and a day in one module', () => expect(all(lengthsOfTime)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -273,6 +274,7 @@ describe('the checks', () => {
     [pathPatterns, 'lib/http/a.ts', "new RegExp('^/organize')"],
     [pathPatterns, 'lib/http/a.ts', "path.endsWith('/picture.png')"],
     [pathPatterns, 'components/ui/a.ts', "url.startsWith('/api/boards/')"],
+    [lengthsOfTime, 'lib/http/a.ts', 'const dayMs = 86_400_000'],
     [check.barrels, 'lib/domains/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 

@@ -7,10 +7,10 @@ import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.t
 import { contentId } from '#components/layout/skip-link.tsx'
 import type { Instant, Settings } from '#domains/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#domains/board/view/practice-board-simulation'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { Board } from './board.tsx'
 
-const minuteMs = 60_000
 const practiceMinutes = 15
 
 const usePracticeNotes = createLazyModuleHook(

@@ -1,14 +1,15 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** Counts `ms` down, in whole minutes rounded up. Is still correct after the device wakes from sleep. */
 function useMinutesLeft(ms: number): number {
-  const [minutes, setMinutes] = useState(Math.ceil(ms / 60_000))
+  const [minutes, setMinutes] = useState(Math.ceil(ms / minuteMs))
   useEffect(() => {
     const due = Date.now() + ms
-    const timer = setInterval(() => setMinutes(Math.ceil((due - Date.now()) / 60_000)), 1_000)
+    const timer = setInterval(() => setMinutes(Math.ceil((due - Date.now()) / minuteMs)), 1_000)
     return () => clearInterval(timer)
   }, [ms])
   return minutes

@@ -7,6 +7,7 @@ import {
   storeTabDraft,
 } from '#components/ui/form-draft-storage.ts'
 import { showToast } from '#components/ui/toasts.ts'
+import { hourMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
@@ -18,7 +19,7 @@ type SubmittedForm = { path: string; at: number; fields: TypedField[] }
 
 // Not translated: a key.
 const storageKey = 'quorum draft of a broken form'
-const maxAgeMs = 3_600_000
+const maxAgeMs = hourMs
 const pollIntervalMs = 100
 const pollTimeoutMs = 5_000
 const skippedInputTypes = /^(?:password|hidden|file|submit|button|image|reset)$/

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { notesOutlineOf } from '#domains/notes/topics/view-outline'
 import { directionOf } from '#lib/text/unicode'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** The topics of notes as their table of contents, each with a bar for its minutes. Needs the headings' ids. */
@@ -21,7 +22,7 @@ export function NotesContents({ tree }: { tree: Root }): ReactNode {
               <span dir={directionOf(title)}>{title}</span>
               {time ? (
                 <>
-                  <span className="fact text-muted">{topicMinutesText(time.minutes * 60_000)}</span>
+                  <span className="fact text-muted">{topicMinutesText(time.minutes * minuteMs)}</span>
                   <i style={{ width: `${Math.round((time.minutes / longest) * 100)}%` }} />
                 </>
               ) : null}

@@ -1,4 +1,5 @@
 import { wholeMinutesOf } from '#lib/time/date-format'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 type TopicTime = { ms: number; table?: number | null | undefined }
@@ -21,6 +22,6 @@ function elapsedMsOf(parts: readonly TopicTime[]): number {
 export function elapsedMinutesOf(parts: readonly TopicTime[]): number {
   if (parts.length === 0) return 0
 
-  const rounded = parts.map(({ ms, table }) => ({ ms: wholeMinutesOf(ms) * 60_000, table }))
+  const rounded = parts.map(({ ms, table }) => ({ ms: wholeMinutesOf(ms) * minuteMs, table }))
   return Math.max(1, wholeMinutesOf(elapsedMsOf(rounded)))
 }

@@ -1,3 +1,4 @@
+import { daySeconds } from '#lib/time/lengths'
 import { cookieName, readCookie, setCookie } from './cookies.ts'
 import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
@@ -22,7 +23,7 @@ const macOf = (eventId: string, fields: string) => signWithSiteKey('seat-cookie'
  */
 export function makeSeatCookie({ id, endsAt }: { id: string; endsAt: Date }, seat: SeatClaim): string {
   const fields = [seat.rsvpId, seat.generation, Number(seat.opensCall), seat.browser ?? ''].join('.')
-  const seconds = (endsAt.getTime() - Date.now()) / 1000 + 30 * 86_400
+  const seconds = (endsAt.getTime() - Date.now()) / 1000 + 30 * daySeconds
   return setCookie(`rsvp-${id}`, `${fields}~${macOf(id, fields).toString('base64url')}`, seconds)
 }
 

@@ -3,11 +3,12 @@ import { db, type Tx } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
+import { hourMs } from '#lib/time/lengths'
 import { type Actor, type Member, visitor } from './actor.ts'
 import { cookieName, readCookie, setCookie } from './cookies.ts'
 import { sessionCookieSeconds, sessionExpiry } from './session-length.ts'
 
-const seenAtIntervalMs = 3_600_000
+const seenAtIntervalMs = hourMs
 
 /** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
 const sessionCache = new Map<string, { sessionId: string; until: number }>()

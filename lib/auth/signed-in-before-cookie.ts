@@ -1,8 +1,9 @@
+import { daySeconds } from '#lib/time/lengths'
 import { readCookie, setCookie } from './cookies.ts'
 import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
 const name = 'known'
-const yearSeconds = 365 * 86_400
+const yearSeconds = 365 * daySeconds
 const signatureOf = (email: string) => signWithSiteKey('known-browser', email).toString('base64url')
 
 /**

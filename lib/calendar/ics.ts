@@ -7,6 +7,7 @@ import ical, {
   ICalEventStatus,
 } from 'ical-generator'
 import { withSeatWarning } from '#lib/auth/seat-warning'
+import { hourSeconds } from '#lib/time/lengths'
 
 export type CalendarEvent = {
   /** The event's iCalendar UID. It must never change, or calendars show an update as a second entry. */
@@ -89,7 +90,7 @@ export function toICalendar(message: CalendarMessage, event: CalendarEvent, orga
 export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tentative: boolean }
 
 /** How often calendar apps should poll the feed, in seconds. Many poll less often. */
-const refreshSeconds = 3_600
+const refreshSeconds = hourSeconds
 
 /**
  * Builds an iCalendar feed titled `name`. It contains no current time, so it changes only when an event does. No entry

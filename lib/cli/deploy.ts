@@ -15,6 +15,7 @@ import { addCommunity, addNamedFiles, addPackage, readLaptopStage } from '#lib/c
 import { checkServer, inspectServer, type Server } from '#lib/cli/ssh/server'
 import { describeVersion, refuseToGoBack, type Version } from '#lib/cli/ssh/versions'
 import { withLock } from '#lib/db/embedded/lock-file'
+import { minuteMs } from '#lib/time/lengths'
 
 // npm run deploy [-- USER@HOST]: puts the site online over ssh, or upgrades it. Its parts are in lib/cli/ssh, where
 // install.sh is the server's. lib/cli/deploy has the files that end up on a server.
@@ -48,7 +49,7 @@ await runCommand(async (lifecycle) => {
   // Two deploys from one clone would share the package's folder, and the upload's.
   mkdirSync(join(home, '.data'), { recursive: true })
   if (existsSync(lockFile)) printStep('waiting for any other deploy from this clone')
-  await withLock(lockFile, () => deploy(flags, connection, files), 30 * 60_000)
+  await withLock(lockFile, () => deploy(flags, connection, files), 30 * minuteMs)
 })
 
 function readArguments() {

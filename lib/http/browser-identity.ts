@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { readCookie, setCookie } from '#lib/auth/cookies'
+import { daySeconds } from '#lib/time/lengths'
 
 /**
  * A browser, identified by a random cookie. `hash` is the cookie's hash, which the database stores. `cookie` is a
@@ -15,7 +16,7 @@ export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }
   const value = randomBytes(18).toString('base64url')
-  return { hash: hashOf(value), cookie: setCookie(name, value, 365 * 86_400) }
+  return { hash: hashOf(value), cookie: setCookie(name, value, 365 * daySeconds) }
 }
 
 export function browserHashOf(header: string | null): string | null {

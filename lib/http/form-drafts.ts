@@ -3,6 +3,7 @@ import { db } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** The values of a rejected form, and why it was rejected. */
@@ -35,7 +36,7 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
       FOR UPDATE SKIP LOCKED
     )`
   const id = newId()
-  const expiresAt = new Date(now.getTime() + lifetimeMinutes * 60_000)
+  const expiresAt = new Date(now.getTime() + lifetimeMinutes * minuteMs)
   await db().formDraft.create({
     data: {
       id,

@@ -7,6 +7,7 @@ import { poolSizesOf } from '#lib/db/pool-sizes'
 import { env } from '#lib/env'
 import { fail, ok, type Result } from '#lib/result'
 import { singleton } from '#lib/singleton'
+import { daySeconds, hourSeconds, minuteSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { rateLimitKeyOf } from './client-address.ts'
 
@@ -35,13 +36,12 @@ const requestsPerWindow = {
   codes: 100,
 }
 type Limit = keyof typeof requestsPerWindow
-const hour = 3_600
 /**
  * The rate-limit windows that aren't an hour long, in seconds. Guests who join a board count for a day, because they
  * keep their place and a board can fill up (lib/domains/board/rules/limits.ts). Wrong admission codes count for only five minutes,
  * so that one guesser doesn't lock out a whole Wi-Fi for long. That still allows too few guesses to find a code.
  */
-const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
+const windowSeconds: Partial<Record<Limit, number>> = { guests: daySeconds, codes: 5 * minuteSeconds }
 
 function limiters(): Limiters {
   if (!openLimiters.value) {
@@ -54,7 +54,7 @@ function limiters(): Limiters {
         tableCreated: true,
         keyPrefix,
         points: requestsPerWindow[keyPrefix],
-        duration: windowSeconds[keyPrefix] ?? hour,
+        duration: windowSeconds[keyPrefix] ?? hourSeconds,
         clearExpiredByTimeout: false,
       })
     const names = Object.keys(requestsPerWindow) as Limit[]

@@ -1,4 +1,5 @@
 import { readCookie, setCookie } from '#lib/auth/cookies'
+import { daySeconds } from '#lib/time/lengths'
 import { type Theme, themes } from './color-themes.ts'
 
 const name = 'theme'
@@ -10,7 +11,7 @@ export function themeOf(header: string | null): Theme {
 
 /** A Set-Cookie line that keeps the theme for a year; `system` deletes the cookie. */
 export function themeCookie(theme: Theme): string {
-  return theme === 'system' ? setCookie(name, '', 0) : setCookie(name, theme, 365 * 86_400)
+  return theme === 'system' ? setCookie(name, '', 0) : setCookie(name, theme, 365 * daySeconds)
 }
 
 /** The path of the page that a form was sent from; null if unknown or on another site. */

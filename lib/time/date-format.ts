@@ -1,5 +1,6 @@
 import { languages, siteLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
+import { dayMs, minuteMs } from './lengths.ts'
 
 // The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
@@ -80,7 +81,7 @@ export function formatUpcomingDay(at: Date, timeZone: string): string {
   return formatWithFixedCommas(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric' })
 }
 
-const farAheadMs = 300 * 24 * 3600_000
+const farAheadMs = 300 * dayMs
 
 /** Whether a date is over 300 days ahead. It is then shown with its year, so that no one takes it for a nearer date. */
 export function isFarAhead(at: Date, now: Date): boolean {
@@ -256,5 +257,5 @@ function formatZoneName(
 
 /** The minutes that a topic took, wherever they are shown. 0 stands for less than a minute. */
 export function wholeMinutesOf(ms: number): number {
-  return Math.round(ms / 60_000)
+  return Math.round(ms / minuteMs)
 }

@@ -169,6 +169,7 @@ export const exemptFiles = {
 /** What only one module may do: that module, then the exceptions. */
 export const owners = {
   responseMethods: ['lib/http/response/patches.ts'],
+  lengthsOfTime: ['lib/time/lengths.ts'],
   fetch: ['components/ui/prefetch/wrap-fetch.ts'],
   pathClasses: [
     'lib/path-classes.ts',

@@ -33,6 +33,11 @@ export function fetchWrappers(source: Source): string[] {
   ])
 }
 
+/** Finds an hour or a day in milliseconds, a day in seconds, and arithmetic with a minute in milliseconds. */
+export function lengthsOfTime(source: Source): string[] {
+  return matchesOutside(owners.lengthsOfTime, source, [/\b(?:86_?400(?:_?000)?|3_?600_?000)\b|[*/] 60_?000\b/g])
+}
+
 /** The first segments of the site's addresses, such as `events`. */
 const firstSegments = globSync('app/**/{page.tsx,route.ts}')
   .flatMap(

@@ -7,13 +7,14 @@ import { needsManualThumbDecision } from '#components/board/live/thumb-vote-stat
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import type { Instant } from '#domains/board/model/state'
 import type { BoardView, TableView } from '#domains/board/view/view'
+import { minuteMs } from '#lib/time/lengths'
 
 // The moments at which the board waits for the viewer.
 
 /** Only its own browser knows who runs a table. If a table waits for this long, probably no one does. */
 const unattendedTableMs = 30_000
 /** For this long after the board closed, people are probably still together. */
-const justClosedMs = 15 * 60_000
+const justClosedMs = 15 * minuteMs
 
 /** What the viewer must do while their table has no topic: start one, or the closing round. */
 export function stepBetweenTopicsOf(state: BoardState): 'start' | 'close' | null {

@@ -7,6 +7,7 @@ import { colorSeedOf, paleColorStyle } from '#components/ui/pale-color.ts'
 import { elapsedMinutesOf, topicMinutesText } from '#components/ui/topic-minutes.ts'
 import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { TopicView } from '#domains/board/view/view'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** The discussed topics with their minutes, as a bar and a list. */
@@ -31,7 +32,7 @@ export function TimeSpent(): ReactNode {
         {topics.map((topic) => (
           <i
             key={topic.id}
-            style={{ ...paleColorStyle(colorSeedOf(topic)), flexGrow: Math.max(1, topic.spentMs / 60_000) }}
+            style={{ ...paleColorStyle(colorSeedOf(topic)), flexGrow: Math.max(1, topic.spentMs / minuteMs) }}
           />
         ))}
       </div>

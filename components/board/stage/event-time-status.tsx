@@ -5,11 +5,12 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { meetingHasOpened } from '#domains/board/rules/meeting-time'
 import { formatTime } from '#lib/time/date-format'
+import { hourMs, minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { type MeetingEnd, useEventEnd } from './use-event-end.ts'
 import { useCurrentMinute } from './use-server-time.ts'
 
-const showStartWithinMs = 12 * 60 * 60 * 1000
+const showStartWithinMs = 12 * hourMs
 
 type Props = { event: MeetingEnd & { startsAt: string }; otherwise?: ReactNode }
 
@@ -27,7 +28,7 @@ export function EventTimeStatus({ event, otherwise = null }: Props): ReactNode {
   if (!isOn)
     return starts > now && starts - now < showStartWithinMs ? t('Starts {time}', { time: time(starts) }) : otherwise
 
-  const left = Math.ceil((until - now) / 60_000)
+  const left = Math.ceil((until - now) / minuteMs)
   if (left <= 0) return t('Event ended {time}', { time: time(until) })
 
   if (now < starts) return t('Event ends {time}', { time: time(until) })

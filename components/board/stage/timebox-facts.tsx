@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import type { Current, Timebox } from '#domains/board/model/state'
 import type { TopicView } from '#domains/board/view/view'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -30,7 +31,7 @@ function TimeSpentOnTopic({ current, spentMs }: { current: Current; spentMs: num
 }
 
 function timeboxText({ number, lengthMs }: Timebox): string {
-  const minutes = lengthMs / 60_000
+  const minutes = lengthMs / minuteMs
   if (Number.isInteger(minutes))
     return number === 1 ? t('{minutes}-minute timebox', { minutes }) : t('{minutes}-minute extension', { minutes })
   const duration = formatMinutesSeconds(lengthMs)

@@ -3,6 +3,7 @@
 import { useCallback, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Instant } from '#domains/board/model/state'
+import { minuteMs } from '#lib/time/lengths'
 
 /** A value that follows the server's time. Re-renders when it changes, which is checked at every interval. */
 function useServerTime<T extends number | boolean>(select: (now: Instant) => T, intervalMs: number): T {
@@ -32,5 +33,5 @@ export function useTimeHasCome(time: Instant): boolean {
 
 /** The server's time in ms, rounded down to the minute. */
 export function useCurrentMinute(): number {
-  return useServerTime((now) => Math.floor(now / 60_000) * 60_000, 5_000)
+  return useServerTime((now) => Math.floor(now / minuteMs) * minuteMs, 5_000)
 }

@@ -3,6 +3,7 @@ import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { ManagedEvent } from '#domains/events/pages/queries'
 import { paths } from '#lib/paths'
+import { hourMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 export function OrganizerNextStep({
@@ -15,7 +16,7 @@ export function OrganizerNextStep({
   now: Date
 }): ReactNode {
   const { toApprove } = countExpectedGuests(event.parties)
-  const isSoon = +event.startsAt - +now < 2 * 3_600_000
+  const isSoon = +event.startsAt - +now < 2 * hourMs
   const [text, button, href] =
     event.overAt <= now
       ? [t('Share what you learned.'), t('Edit notes'), paths.organizeNotes(event.id)]

@@ -6,6 +6,7 @@ import { runTool, type Tool } from '#lib/cli/command/run'
 import { printStep } from '#lib/cli/command/steps'
 import { readPackageMetadata } from '#lib/cli/package/packed'
 import { withLock } from '#lib/db/embedded/lock-file'
+import { minuteMs } from '#lib/time/lengths'
 import { actionSalt } from './action-keys.ts'
 import { isBuilt, markBuildComplete } from './builds.ts'
 import { hashOfFiles } from './file-hash.ts'
@@ -96,7 +97,7 @@ function stampFileMatchesHash(stamp: string, hash: string): boolean {
 /** Prevents parallel builds in one clone. Takes over the lock of a killed process. */
 async function withBuildLock(name: string, work: () => Promise<void>): Promise<void> {
   mkdirSync(join(root, '.data'), { recursive: true })
-  await withLock(join(root, '.data', `${name}.lock`), work, 10 * 60_000)
+  await withLock(join(root, '.data', `${name}.lock`), work, 10 * minuteMs)
 }
 
 async function runToolOrThrow(

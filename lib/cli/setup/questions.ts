@@ -8,6 +8,7 @@ import type { SendingSite } from '#domains/mail/rules-smtp-options'
 import type { Finding } from '#lib/cli/checks/finding'
 import { typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
+import { minuteMs } from '#lib/time/lengths'
 import { decodeFile } from '../bootstrap/env-file.mjs'
 
 /** Whether `npm run deploy` runs this setup. */
@@ -38,7 +39,7 @@ export const readFlags = (args: string[]) => parseArgs({ args, options: setupOpt
 export type Flags = ReturnType<typeof readFlags>
 
 /** Questions end by themselves, since one behind a lost connection would keep the next deploy waiting. */
-const answerTimeoutMs = 15 * 60_000
+const answerTimeoutMs = 15 * minuteMs
 
 /** Asks a question. An empty answer gives `suggestion`. */
 export type Ask = (question: string, suggestion: string, options?: { secret?: true }) => Promise<string>

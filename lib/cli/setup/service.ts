@@ -7,6 +7,7 @@ import { Refusal } from '#lib/cli/command/refusal'
 import { verifyBackup } from '#lib/db/backup/restore'
 import { findBinariesForDataFolder } from '#lib/db/embedded/postgres-launch-config'
 import { type Env, isCopyCommand } from '#lib/env'
+import { minuteMs } from '#lib/time/lengths'
 import { serverCommandFile } from '../bootstrap/command-line.mjs'
 import { commandTextOf, readIfExists, replaceFile, setupMarker, unitTextOf, withSettings } from './files.ts'
 import type { Settings } from './questions.ts'
@@ -29,7 +30,7 @@ import {
 /** The folder that the site writes to, besides its data. A clone builds itself; a package only unpacks into `.data`. */
 const writableFolder = isClone ? home : join(home, '.data')
 const ownedBySite = ['-o', 'quorum', '-g', 'quorum']
-const startTimeoutMs = 15 * 60_000
+const startTimeoutMs = 15 * minuteMs
 const organizerMarker = join(serviceDataFolder, 'organizer-made-by-setup')
 
 /** Throws a Refusal if the service couldn't use this folder, or if the unit belongs to another site. */

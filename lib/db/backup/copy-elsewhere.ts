@@ -4,12 +4,13 @@ import { access, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { withLock } from '#lib/db/embedded/lock-file'
 import { environmentNames, isCopyCommand } from '#lib/env'
+import { hourMs } from '#lib/time/lengths'
 import { copyLockIn, readCopyState, stateFileIn } from './copy-state.ts'
 import { copyBackupInto, findNewestBackup, listBackups } from './save-and-rotate.ts'
 
 // Copies backups to `target`, the value of BACKUP_COPY.
 
-const commandTimeoutMs = 60 * 60_000
+const commandTimeoutMs = hourMs
 
 /** Copies the backups that have no copy yet, newest first. Returns why that failed, or null. */
 export async function copyNewBackups(

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { lstat, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { hourMs } from '#lib/time/lengths'
 
 // Which backups were copied to BACKUP_COPY. This is a file beside the backups, because each server has its own.
 
@@ -13,7 +14,7 @@ export const stateFileIn = (folder: string) => join(folder, 'copies.json')
 /** Why backups aren't copied, or null. A copy that hangs saves no error, but keeps its lock. */
 export async function readCopyError(folder: string, target: string, now: Date): Promise<string | null> {
   const lock = await lstat(/* turbopackIgnore: true */ copyLockIn(folder)).catch(() => null)
-  if (lock && +now - lock.mtimeMs > 2 * 3_600_000) return 'Copying has taken over two hours.'
+  if (lock && +now - lock.mtimeMs > 2 * hourMs) return 'Copying has taken over two hours.'
   return (await readCopyState(folder, target)).error
 }
 

@@ -1,11 +1,12 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { log } from '#lib/log'
+import { hourMs } from '#lib/time/lengths'
 import { verifyBackup } from './restore.ts'
 import { findNewestBackup, listExpiredBackups } from './save-and-rotate.ts'
 
 /** A backup must count as expired for this long before it is deleted. Otherwise a clock that is briefly wrong would delete all. */
-const graceMs = 12 * 3_600_000
+const graceMs = 12 * hourMs
 
 /** When each file was first found expired, by the monotonic clock. */
 let expiredSince = new Map<string, number>()

@@ -1,13 +1,12 @@
 import { hostname } from 'node:os'
 import { newClient } from '#lib/db/connection'
-
-const hour = 3_600_000
+import { hourMs } from '#lib/time/lengths'
 
 /**
  * How long the worker waits after a backup before it makes the next, in ms, by what made the last backup. The 26 hours
  * after `npm run backup` let a nightly run of that command come first, even with a random delay or on a 25-hour day.
  */
-export const backupInterval = { worker: 24 * hour, command: 26 * hour }
+export const backupInterval = { worker: 24 * hourMs, command: 26 * hourMs }
 
 /** Records a backup and when the next is due. Uses plain SQL, as `npm run backup` may have no Prisma client. */
 export async function recordBackup(

@@ -6,6 +6,7 @@ import { finished, pipeline } from 'node:stream/promises'
 import { measureDiskSpace } from '#lib/db/disk-space'
 import { withLock } from '#lib/db/embedded/lock-file'
 import { BackupError } from '#lib/db/errors'
+import { dayMs, hourMs, minuteMs } from '#lib/time/lengths'
 import { writeBackup } from './backup.ts'
 
 export type SavedBackup = { file: string; rows: number; bytes: number }
@@ -75,7 +76,7 @@ export async function saveAtomically(
 ): Promise<string> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
-    return await withLock(join(folder, 'backup.lock'), () => writeAndRename(folder, nameNow(), fill), 10 * 60_000)
+    return await withLock(join(folder, 'backup.lock'), () => writeAndRename(folder, nameNow(), fill), 10 * minuteMs)
   } catch (error) {
     throw toBackupError(error, folder)
   }
@@ -127,12 +128,12 @@ export async function listBackups(folder: string): Promise<string[]> {
 
 /** The name of the newest backup. One from the future, made while the clock was ahead, doesn't count. */
 export async function findNewestBackup(folder: string, now: Date): Promise<string | undefined> {
-  return (await listBackups(folder)).findLast((name) => name < namePrefixAt(new Date(now.getTime() + 3_600_000)))
+  return (await listBackups(folder)).findLast((name) => name < namePrefixAt(new Date(now.getTime() + hourMs)))
 }
 
 /** The backups that will be a year old within a day, except the newest one. */
 export async function listExpiredBackups(folder: string, now: Date): Promise<string[]> {
-  const oldestToKeep = namePrefixAt(new Date(now.getTime() - 364 * 86_400_000))
+  const oldestToKeep = namePrefixAt(new Date(now.getTime() - 364 * dayMs))
   const newest = await findNewestBackup(folder, now)
   return (await listBackups(folder)).filter((name) => name < oldestToKeep && name !== newest)
 }

@@ -3,6 +3,7 @@ import { DatabaseError } from '#lib/db/errors'
 import { shiftedJobTimes } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 import { dayAfter, localTimeToInstant } from '#lib/time/dates'
+import { minuteMs } from '#lib/time/lengths'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
 // that came from the database's clock were stored correctly. This file corrects the shifted times. It runs before the
@@ -65,7 +66,7 @@ export async function correctShiftedTimes(client: Client, serverZone: string): P
 }
 
 function differsByZoneOffset({ stored, right }: Sample): boolean {
-  const minutes = Math.abs(stored.getTime() - right.getTime()) / 60_000
+  const minutes = Math.abs(stored.getTime() - right.getTime()) / minuteMs
   return minutes > 0 && minutes <= 14 * 60 && minutes % 15 === 0
 }
 

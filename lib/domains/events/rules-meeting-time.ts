@@ -1,9 +1,10 @@
+import { minuteMs } from '#lib/time/lengths'
 import type { EventStatus } from './rules-status.ts'
 
 // The one definition of when people meet, for the server and the browser.
 
 /** In ms: how long before the start of an event its meeting opens. */
-const opensEarlyMs = 15 * 60_000
+const opensEarlyMs = 15 * minuteMs
 
 type Time = Date | string | number
 export type EventTimes = { status: EventStatus; startsAt: Time; overAt: Time; hasTime?: boolean }

@@ -1,5 +1,4 @@
-const hourMs = 3_600_000
-const dayMs = 24 * hourMs
+import { dayMs, hourMs } from '#lib/time/lengths'
 
 export const reminders = ['week', 'day', 'hour'] as const
 export type Reminder = (typeof reminders)[number]

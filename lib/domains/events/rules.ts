@@ -1,6 +1,7 @@
 import { normalizeSearchText } from '#domains/search/rules-words'
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
+import { dayMs, hourMs, hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { type EventState, isPublicEvent } from './rules-status.ts'
 
@@ -29,7 +30,7 @@ export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<nul
 
 /** When RSVPs close; null if they stay open until the end. */
 export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHours: number | null }): Date | null {
-  return rsvpHours === null ? null : new Date(startsAt.getTime() - rsvpHours * 3_600_000)
+  return rsvpHours === null ? null : new Date(startsAt.getTime() - rsvpHours * hourMs)
 }
 
 export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', t('RSVPs are closed.'))
@@ -56,7 +57,7 @@ const maxRejoinsPerHour = 6
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < maxRejoinsPerHour) return ok(null)
   const message = t('You’ve changed your RSVP too many times this hour. Try again later.')
-  return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })
+  return fail('limited', 'too-many-changes', message, { retryAfter: hourSeconds })
 }
 
 export function meetingUrlOf(event: { mode: string; joinUrl: string | null }): string | null {
@@ -86,7 +87,7 @@ export function withOnlyPlaceOrMeetingLink<E extends { mode: string; place: stri
 
 /** RSVP links work until a day after the event. */
 export function rsvpLinkExpiry(endsAt: Date): Date {
-  return new Date(endsAt.getTime() + 86_400_000)
+  return new Date(endsAt.getTime() + dayMs)
 }
 
 /** Whether an RSVP link is still valid. If the event was postponed, older links work until a day after its new end. */
@@ -121,7 +122,7 @@ export function shouldSignInOnRsvpConfirm(given: {
   hasRole: boolean
   hasSession: boolean
 }): boolean {
-  const fresh = given.now.getTime() - given.requestedAt.getTime() < 86_400_000
+  const fresh = given.now.getTime() - given.requestedAt.getTime() < dayMs
   return given.first && fresh && !given.hasRole && !given.hasSession
 }
 

@@ -4,6 +4,7 @@ import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { withoutPictures } from '#lib/markdown/without-pictures'
 import type { PagePosition } from '#lib/paging'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
@@ -71,7 +72,7 @@ export function notesReplaceEventPage(event: Pick<EventView, 'status' | 'overAt'
 
 /** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
 export function missingNotesText(event: { overAt: string }, now: Date): string {
-  const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000
+  const days = (now.getTime() - Date.parse(event.overAt)) / dayMs
   return days > 30 ? t('There are no notes from this event.') : t('Notes aren’t up yet.')
 }
 

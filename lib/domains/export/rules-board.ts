@@ -5,6 +5,7 @@ import type { BoardView, Me, TopicView } from '#domains/board/view/view'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
 import { draftHeadingOf } from '#domains/notes/text/rules-headings'
 import { escapeMarkdown } from '#lib/markdown/escape'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
@@ -167,7 +168,7 @@ function toMeetingNotesTopic({ title, details, votes, minutes, order, table, lin
     title,
     questions: details ? [details] : [],
     votes,
-    spentMs: minutes * 60_000,
+    spentMs: minutes * minuteMs,
     discussedOrder: order,
     ...(table && { table }),
     lines: lines.map(({ kind, text, owner, due }) => ({ kind, text, ...(owner && { owner }), ...(due && { due }) })),

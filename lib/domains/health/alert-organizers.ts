@@ -7,16 +7,16 @@ import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { findTranslatedProblems, longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers } from './rules.ts'
 import { markProblemReported, saveHealthProblems } from './store.ts'
 
-const minute = 60_000
 /** How long a problem must last before the organizers get an email, in ms. */
-const alertAfterMs = 5 * minute
+const alertAfterMs = 5 * minuteMs
 /** A problem is over once no server has seen it for this many ms. One server can't tell: it sees only its own disk. */
-const recoveryMs = 15 * minute
+const recoveryMs = 15 * minuteMs
 
 /** Emails the organizers once a week about each lasting problem. If email itself is down, the alert waits. */
 export async function alertOrganizers(now: Date): Promise<void> {

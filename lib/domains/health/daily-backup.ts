@@ -8,14 +8,14 @@ import { db } from '#lib/db/client'
 import { measureDiskSpace } from '#lib/db/disk-space'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
+import { hourMs, minuteMs } from '#lib/time/lengths'
 import { readBackupStatus } from './queries.ts'
 import { lowDiskThreshold } from './rules.ts'
 import { acquireBackupLease, releaseBackupLease } from './store.ts'
 
-const minute = 60_000
 /** How long a worker's claim on the backup lasts. If the worker was killed, another takes over after this time. */
-const claimMs = 60 * minute
-const retryMs = 5 * minute
+const claimMs = hourMs
+const retryMs = 5 * minuteMs
 
 /**
  * Makes the daily backup if it is due and the data folder is persistent. A failure is recorded for the health checks
@@ -30,7 +30,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   const { missingFile } = await readBackupStatus()
   if (missingFile) {
     // The new backup waits ten minutes, so that the problem lasts long enough for the organizers to be emailed.
-    const dueAt = after(10 * minute)
+    const dueAt = after(10 * minuteMs)
     await db().backupState.updateMany({ where: { file: missingFile, dueAt: { gt: until } }, data: { dueAt } })
   }
   if (!(await acquireBackupLease(now, until, after(backupInterval.command + claimMs)))) return

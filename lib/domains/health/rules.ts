@@ -1,4 +1,5 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#domains/mail/rules-delivery-failures'
+import { hourMs, minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
@@ -56,11 +57,10 @@ export type HealthFacts = {
   canDrawPictures: boolean | null
 }
 
-const minute = 60_000
 /** How long an email or job may wait before that counts as a problem, in ms. A normal wait is only moments. */
-const maxWaitMs = 5 * minute
+const maxWaitMs = 5 * minuteMs
 /** The age in ms at which a backup is overdue: a day, plus slack for backups that a nightly timer starts. */
-export const maxBackupAgeMs = 27 * 60 * minute
+export const maxBackupAgeMs = 27 * hourMs
 /** Once this many recipients are refused, the mail server counts as faulty. One or two may be bad addresses. */
 const manyRecipients = 3
 
@@ -113,7 +113,7 @@ function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
 }
 
 function checkDatabase({ database, connectionRefusedAt, now }: HealthFacts): Finding {
-  if (connectionRefusedAt && Math.abs(+now - +connectionRefusedAt) < (database === 'up' ? 15 : 1) * minute)
+  if (connectionRefusedAt && Math.abs(+now - +connectionRefusedAt) < (database === 'up' ? 15 : 1) * minuteMs)
     return {
       title: t('The database allows too few connections'),
       advice: t(
@@ -136,7 +136,7 @@ function checkJobs({ jobs, uptime }: HealthFacts): Finding {
       advice: t('No worker takes jobs. Restart the site, or with WORKER=apart, its worker.'),
     }
   // After downtime, the schedule is overdue until its first run. So count only the time since the start.
-  if (Math.min(uptime, jobs?.sinceSchedule ?? 0) * 1000 > 15 * minute)
+  if (Math.min(uptime, jobs?.sinceSchedule ?? 0) * 1000 > 15 * minuteMs)
     return {
       title: t('Scheduled work has stopped'),
       advice: t(

@@ -2,6 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type BackupState, Prisma } from '#lib/db/generated/client'
 import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/job-queue-sql'
 import { livenessLockNamespace } from '#lib/jobs/dead-worker-detection'
+import { dayMs } from '#lib/time/lengths'
 import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
@@ -90,7 +91,7 @@ export async function saveHealthProblems(
 
 /** Marks a problem as reported to organizers, unless it was found after the time `foundBy`. Does so once a week at most, and returns whether it did. */
 export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
-  const weekAgo = new Date(now.getTime() - 7 * 86_400_000)
+  const weekAgo = new Date(now.getTime() - 7 * dayMs)
   const where = { name, OR: [{ toldAt: null }, { toldAt: { lte: weekAgo } }], foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1
 }

@@ -2,6 +2,7 @@ import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { formatDate } from '#lib/time/date-format'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
+import { dayMs, minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
@@ -92,7 +93,7 @@ const englishMonths = new Map(
   }),
 )
 
-const halfYear = 183 * 86_400_000
+const halfYear = 183 * dayMs
 
 /** What supplies the year for a date without one: a year mentioned nearby, or else the previous meeting's date. */
 export type DateContext = { year?: number | undefined; date?: string | undefined }
@@ -247,7 +248,7 @@ function isTimeOfDay({ start, text }: chrono.ParsedResult): boolean {
   return start.isCertain('hour') && (marksTime.test(text) || /\bnoon\b/i.test(text))
 }
 
-const formatMinutes = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
+const formatMinutes = (minutes: number) => new Date(minutes * minuteMs).toISOString().slice(11, 16)
 
 /** Combines a day with the times found in `text`, converted to the import's time zone. */
 export function eventTimeOf(date: string, text: string, line: number | null, reading: ReaderContext): EventTime {

@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { enqueueMail } from './outbox.ts'
 import { checkMayResend, noSuchMail } from './rules.ts'
@@ -63,7 +64,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
         'too-many',
         t('You can send three test emails an hour. Check what happened to the last one.'),
         {
-          retryAfter: 3600,
+          retryAfter: hourSeconds,
         },
       )
     await recordAuditEntry(tx, actor, {

@@ -1,6 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
+import { hourMs } from '#lib/time/lengths'
 import type { MailKind, MailPayloads } from './payload-and-template-types.ts'
 import { maxMailsPerHour } from './rules-hourly-limit.ts'
 
@@ -79,7 +80,7 @@ export async function wasMailDropped<K extends MailKind>(
 }
 
 export async function countMailsInLastHour(tx: Tx, kind: MailKind, to: string): Promise<number> {
-  const since = new Date(Date.now() - 3_600_000)
+  const since = new Date(Date.now() - hourMs)
   return tx.outgoingMail.count({ where: { kind, recipient: to, createdAt: { gt: since } } })
 }
 

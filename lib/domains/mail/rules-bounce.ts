@@ -1,3 +1,5 @@
+import { dayMs } from '#lib/time/lengths'
+
 /** A report that an email was not delivered after a mail server had accepted it. */
 export type Bounce = {
   /** The status code (RFC 3463), such as "5.1.1". Empty if the report has none. */
@@ -90,7 +92,7 @@ export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
     .map(({ failedAt }) => failedAt.getTime())
-  return Math.max(...times) - Math.min(...times) >= 86_400_000
+  return Math.max(...times) - Math.min(...times) >= dayMs
 }
 
 /**

@@ -10,6 +10,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { hourMs } from '#lib/time/lengths'
 
 /** An item on the organizers' to-do list. The last three kinds are about no event. */
 export type ToDo = {
@@ -69,7 +70,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
 }
 
 /** This close to the start, an email is too late to bring anyone. */
-const topicToDosEndMs = 2 * 3_600_000
+const topicToDosEndMs = 2 * hourMs
 
 /** The to-dos about the topics of events that start soon. Sending topics also accepts them, so an event has at most one. */
 export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<ToDo[]> {

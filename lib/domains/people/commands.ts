@@ -23,6 +23,7 @@ import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** Ends the actor's current session and closes its open live-update streams. */
@@ -135,7 +136,7 @@ export async function requestSignIn(
 ): Promise<Result<{ requestId: string }>> {
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
-    const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
+    const expiresAt = new Date(now.getTime() + signInMinutes * minuteMs)
     const { email } = input
     const id = await store.createSignInRequest(tx, { email, browser, returnTo: input.to ?? null, expiresAt })
     const { dropped } = await enqueueMail(tx, {
@@ -251,7 +252,7 @@ export async function signInByProvider(
     const begun = await beginSession(tx, { email, returnTo }, { requireName: true }, userAgent, now)
     if (!isNameNeeded(begun)) return begun
 
-    const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
+    const expiresAt = new Date(now.getTime() + signInMinutes * minuteMs)
     const id = await store.createSignInRequest(tx, { email, browser, returnTo, expiresAt })
     return ok(namePageOf({ id, email, expiresAt }))
   })

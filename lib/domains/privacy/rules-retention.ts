@@ -1,5 +1,6 @@
 import { notesRequestWaitDays } from '#domains/notes/emails/api'
 import { importRequestDays } from '#domains/people/subscriptions/rules'
+import { daySeconds, minuteSeconds } from '#lib/time/lengths'
 import { type LazyText, t, tLater } from '#lib/translation/t'
 
 /** The privacy page shows these rules and the hourly cleanup applies them, so the two always agree. */
@@ -17,9 +18,7 @@ export type RetentionRule = {
   only?: string
 }
 
-const minute = 60
-const day = 86_400
-const year = 365 * day
+const year = 365 * daySeconds
 
 /** All retention periods, the shortest first. */
 export const retentionRules: readonly RetentionRule[] = [
@@ -28,7 +27,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater(
       'so you don’t have to type it again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',
     ),
-    seconds: 10 * minute,
+    seconds: 10 * minuteSeconds,
     table: 'FormDraft',
     // Not translated: SQL.
     since: `"expiresAt" - interval '10 minutes'`,
@@ -38,7 +37,7 @@ export const retentionRules: readonly RetentionRule[] = [
       'A code for your IP address, and one for your account if you’re signed in. Both are made with a secret key and differ for each kind of form.',
     ),
     why: tLater('to limit how many requests one address or person can make, without storing who it is'),
-    seconds: day,
+    seconds: daySeconds,
     table: 'RateLimit',
     // The row stores only the end of its rate limit window. No window may exceed a day, so count from a day earlier.
     since: `to_timestamp("expire" / 1000.0) - interval '1 day'`,
@@ -46,7 +45,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('An RSVP you haven’t confirmed: the email address, name, and topic you typed'),
     why: tLater('so the link in your email works'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'RsvpRequest',
     since: '"createdAt"',
     only: '"confirmedAt" IS NULL',
@@ -54,7 +53,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('An offer to volunteer, speak, or lend a room that you haven’t confirmed'),
     why: tLater('so the link in your email works. No one reads the offer before you confirm.'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'Offer',
     since: '"createdAt"',
     only: '"confirmedAt" IS NULL',
@@ -62,7 +61,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('A request for emails about future events: your email address, and which form you used'),
     why: tLater('so the link in your email works'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'SubscriptionRequest',
     since: '"createdAt"',
     only: '"importedFrom" IS NULL',
@@ -70,7 +69,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('A request for an event’s notes that you haven’t confirmed: your email address, and which event'),
     why: tLater('so the link in your email works'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'NotesRequest',
     since: '"createdAt"',
     only: '"confirmedAt" IS NULL',
@@ -78,7 +77,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('The form behind an RSVP you confirmed, counted from the end of the event'),
     why: tLater('so the link in your email works until the event is over'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'RsvpRequest',
     since: '(SELECT e."endsAt" FROM "Event" e WHERE e."id" = "RsvpRequest"."eventId")',
     only: '"confirmedAt" IS NOT NULL',
@@ -88,21 +87,21 @@ export const retentionRules: readonly RetentionRule[] = [
       'An organizer’s invitation to moderate an event, if you haven’t signed in since: your email address, counted from the end of the event',
     ),
     why: tLater('so you become a moderator when you sign in'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'ModeratorInvitation',
     since: '(SELECT e."endsAt" FROM "Event" e WHERE e."id" = "ModeratorInvitation"."eventId")',
   },
   {
     what: tLater('A request for a sign-in email: the email address, and a code for the browser'),
     why: tLater('so the sign-in code works in that browser only'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'SignInRequest',
     since: '"createdAt"',
   },
   {
     what: tLater('A request to change your email address that isn’t confirmed from both: the old one and the new one'),
     why: tLater('so you can confirm from both'),
-    seconds: 7 * day,
+    seconds: 7 * daySeconds,
     table: 'AddressChange',
     since: '"createdAt"',
     only: '("oldConfirmedAt" IS NULL OR "newConfirmedAt" IS NULL)',
@@ -114,7 +113,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater(
       'so you stay signed in, and can see and sign out your devices in Settings. The time counts from your last visit. For organizers, it’s 30 days.',
     ),
-    seconds: 90 * day,
+    seconds: 90 * daySeconds,
     table: 'Session',
     // Not translated: SQL.
     since: `"expiresAt" - interval '90 days'`,
@@ -122,7 +121,7 @@ export const retentionRules: readonly RetentionRule[] = [
   {
     what: tLater('What you typed into notes or a library page as an organizer or moderator, and didn’t save'),
     why: tLater('so you can continue later. Only you get it back.'),
-    seconds: 30 * day,
+    seconds: 30 * daySeconds,
     table: 'TextVersion',
     since: '"savedAt"',
     only: '"formId" IS NOT NULL',
@@ -132,7 +131,7 @@ export const retentionRules: readonly RetentionRule[] = [
       'Delivery records: which kind of email went to which address, whether it was accepted, and an organizer’s note in it, such as why they canceled your RSVP',
     ),
     why: tLater('so an organizer can help when an email doesn’t arrive'),
-    seconds: 30 * day,
+    seconds: 30 * daySeconds,
     table: 'OutgoingMail',
     since: '"createdAt"',
   },
@@ -141,7 +140,7 @@ export const retentionRules: readonly RetentionRule[] = [
       'Messages to programs that organizers have connected, about RSVPs among other things: your account’s number, but no name or email address',
     ),
     why: tLater('so organizers can see whether they arrived'),
-    seconds: 30 * day,
+    seconds: 30 * daySeconds,
     table: 'WebhookDelivery',
     since: '"createdAt"',
   },
@@ -150,7 +149,7 @@ export const retentionRules: readonly RetentionRule[] = [
     // complete if the person has lost their old mailbox.
     what: tLater('A change of your email address: the old one and the new one'),
     why: tLater('so we can also delete the delivery records for the old one when you delete your account'),
-    seconds: 37 * day,
+    seconds: 37 * daySeconds,
     table: 'AddressChange',
     since: '"createdAt"',
     only: '"oldConfirmedAt" IS NOT NULL AND "newConfirmedAt" IS NOT NULL',
@@ -160,7 +159,7 @@ export const retentionRules: readonly RetentionRule[] = [
       'An organizer’s request that you subscribe: your email address and name from a list they imported, and where that list is from',
     ),
     why: tLater('so the link in your email works, and you aren’t asked twice'),
-    seconds: importRequestDays * day,
+    seconds: importRequestDays * daySeconds,
     table: 'SubscriptionRequest',
     since: '"createdAt"',
     only: '"importedFrom" IS NOT NULL',
@@ -170,7 +169,7 @@ export const retentionRules: readonly RetentionRule[] = [
       'A request for an event’s notes that you confirmed, or a subscriber’s “Can’t make it”, counted from the end of the event at the earliest: your email address, which event, and when we sent the notes',
     ),
     why: tLater('so we can email you the notes once they’re published'),
-    seconds: notesRequestWaitDays * day,
+    seconds: notesRequestWaitDays * daySeconds,
     table: 'NotesRequest',
     since: 'greatest("confirmedAt", (SELECT e."endsAt" FROM "Event" e WHERE e."id" = "NotesRequest"."eventId"))',
     only: '"confirmedAt" IS NOT NULL',
@@ -245,10 +244,11 @@ export const keptBackups = 14
 
 /** A duration as the privacy page shows it: "10 minutes", "24 hours", "2 years". */
 export function formatRetention(seconds: number): string {
-  if (seconds === day) return t('24 hours')
+  if (seconds === daySeconds) return t('24 hours')
   if (seconds % year === 0) return t('{count, plural, one {one year} other {# years}}', { count: seconds / year })
-  if (seconds % day === 0) return t('{count, plural, one {one day} other {# days}}', { count: seconds / day })
-  if (seconds % minute === 0)
-    return t('{count, plural, one {one minute} other {# minutes}}', { count: seconds / minute })
+  if (seconds % daySeconds === 0)
+    return t('{count, plural, one {one day} other {# days}}', { count: seconds / daySeconds })
+  if (seconds % minuteSeconds === 0)
+    return t('{count, plural, one {one minute} other {# minutes}}', { count: seconds / minuteSeconds })
   return t('{count, plural, one {one second} other {# seconds}}', { count: seconds })
 }

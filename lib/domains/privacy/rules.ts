@@ -2,6 +2,7 @@ import { isHiddenUntilVoting, type Stage, takenBackTitle } from '#domains/board/
 import { hiddenText } from '#domains/board/view/hidden-texts'
 import { secretText } from '#domains/board/view/secret-topics'
 import { fail } from '#lib/result'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** How long after signing in a person may delete their account without signing in again. */
@@ -9,7 +10,7 @@ export const recentSignInMinutes = 15
 
 /** Whether the person signed in recently. An older session could be an unattended browser. */
 export function isRecentSignIn(signedInAt: Date, now: Date): boolean {
-  return now.getTime() - signedInAt.getTime() < recentSignInMinutes * 60_000
+  return now.getTime() - signedInAt.getTime() < recentSignInMinutes * minuteMs
 }
 
 export function recentSignInRequiredError(): ReturnType<typeof fail> {

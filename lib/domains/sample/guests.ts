@@ -2,6 +2,7 @@ import { sampleGuestDomain } from '#domains/mail/rules'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { slugFrom } from '#lib/text/slugs'
+import { dayMs } from '#lib/time/lengths'
 import { comments, guestNames } from '#prisma/seed/people'
 import type { Member } from './simulated-board.ts'
 import * as store from './store.ts'
@@ -54,7 +55,7 @@ export function buildPastEventRsvpRows(
   all: readonly Member[],
 ) {
   const invited = guestsOfMonth(all, nth)
-  const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
+  const weekBefore = new Date(event.startsAt.getTime() - 7 * dayMs)
   return [...invited, ...members].map((person, at) => {
     const seat = buildSampleRsvpRow(event.id, person, at, weekBefore)
     if (at < invited.length && (at + nth) % 5 === 4) return seat

@@ -6,10 +6,9 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { localTimeToInstant } from '#lib/time/dates'
+import { dayMs } from '#lib/time/lengths'
 import type { SeedEvent } from '#prisma/seed/types'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
-
-const dayMs = 86_400_000
 
 type Seed = Omit<SeedEvent, 'notes'>
 type Times = { id: string; startsAt: Date; endsAt: Date }

@@ -10,6 +10,7 @@ import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { localDateOf } from '#lib/time/dates'
+import { dayMs, hourMs } from '#lib/time/lengths'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice, talkNight } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
@@ -34,13 +35,13 @@ ${sampleEventNotice}`
 const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 
 /** How far ahead the first sample event must start, so that it does not begin while someone tries the site. */
-const minLeadTimeMs = 86_400_000
+const minLeadTimeMs = dayMs
 
 /**
  * How far the next event's invitation is backdated. It then predates the newest subscribers, so the sample has some
  * people left to invite.
  */
-const invitedAgoMs = 3_600_000
+const invitedAgoMs = hourMs
 
 /**
  * Keeps three sample events scheduled on second Thursdays, 18:00 to 19:00 Pacific, one of them a talk night. Adds guests

@@ -7,6 +7,7 @@ import { CommandBatch } from '#domains/board/write/command-batch'
 import { createBoardIfMissing } from '#domains/events/store-create-board'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { minuteMs } from '#lib/time/lengths'
 
 export type Member = { id: string; name: string; moderates?: boolean }
 
@@ -57,7 +58,7 @@ export class SimulatedBoard {
   }
 
   wait(minutes: number): void {
-    this.#now += minutes * 60_000
+    this.#now += minutes * minuteMs
   }
 
   /** Runs a command like `runCommandAs`, at the simulated time. */

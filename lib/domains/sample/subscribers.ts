@@ -1,10 +1,11 @@
 import { sampleGuestDomain } from '#domains/mail/rules'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { dayMs } from '#lib/time/lengths'
 import { newSubscribers } from '#prisma/seed/people'
 import { firstTimersOfMonth } from './guests.ts'
 
-const daysBefore = (at: Date, days: number) => new Date(at.getTime() - days * 86_400_000)
+const daysBefore = (at: Date, days: number) => new Date(at.getTime() - days * dayMs)
 
 /**
  * Subscribes the first-time guests of these newly created past events, and records their invitations. Each subscription

@@ -3,6 +3,7 @@
 // when:05 for May of any year.
 
 import { perLanguage } from '#lib/language'
+import { dayMs } from '#lib/time/lengths'
 import type { Hint } from './rules-words.ts'
 import { normalizeSearchText } from './rules-words.ts'
 
@@ -148,7 +149,7 @@ function tokensOfRelativeTime({ which = '', count = '', unit = '' }: TimeExpress
   if (unit === 'year') return tokensOfYearRange(Math.floor(now / 12) - most, most - least + 1)
   // The index has no tokens for days or weeks, so expressions such as “two weeks ago” are rounded to months.
   const monthBefore = (units: number) =>
-    monthOf(new Date(Date.parse(today) - units * (daysIn[unit] ?? 1) * 86_400_000).toISOString())
+    monthOf(new Date(Date.parse(today) - units * (daysIn[unit] ?? 1) * dayMs).toISOString())
   const margin = unit === 'week' ? 0.5 : 0
   const first = monthBefore(most + margin)
   return tokensOfMonthRange(first, monthBefore(least - margin) - first + 1)

@@ -6,11 +6,12 @@ import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { escapeHtml } from '#lib/text/html'
+import { hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { problemType, serializeProblemJson, statusOf } from './problem-response.ts'
 
 function describeWait(seconds: number): string {
-  if (seconds >= 3_600) return t('It should work again in an hour.')
+  if (seconds >= hourSeconds) return t('It should work again in an hour.')
   const minutes = seconds < 90 ? 1 : Math.ceil(seconds / 60)
   return t('It should work again in {minutes, plural, one {a minute} other {# minutes}}.', { minutes })
 }

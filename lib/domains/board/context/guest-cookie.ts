@@ -4,6 +4,7 @@ import { readSeatCookie, type SeatClaim } from '#lib/auth/seat-cookie'
 import { sessionIdFromCookie } from '#lib/auth/session'
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { isId, newId } from '#lib/ids'
+import { daySeconds } from '#lib/time/lengths'
 
 /**
  * Who a request claims to be, by its signed cookies: a session, a guest of this board, or a seat at its event. The first
@@ -11,7 +12,7 @@ import { isId, newId } from '#lib/ids'
  */
 export type Claim = { sessionId: Id | null; guest: Id | null; seat?: SeatClaim }
 
-const guestSeconds = 30 * 86_400
+const guestSeconds = 30 * daySeconds
 
 const cookieNameOf = (boardId: Id) => `guest-${boardId}`
 const macOf = (boardId: Id, participantId: Id) => signWithSiteKey('board-guest', boardId, participantId).subarray(0, 24)

@@ -9,6 +9,7 @@ import {
   withTableState,
 } from '#domains/board/model/tables'
 import { hasEveryoneVoted, headCountOf } from '#domains/board/rules/thumb-vote'
+import { minuteMs } from '#lib/time/lengths'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -140,7 +141,7 @@ function closeThumbVote(board: Board, roundId: Id, at: Instant, result: Partial<
 }
 
 /** The longest time after a timebox's end that counts as discussion, since a board may be left open by mistake. */
-const MAX_OVERTIME_MS = 30 * 60 * 1000
+const MAX_OVERTIME_MS = 30 * minuteMs
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */
 function endTimebox(board: Board, current: Current, at: Instant, overtimeMs = MAX_OVERTIME_MS): Board {

@@ -1,14 +1,15 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#domains/board/model/state'
+import { dayMs } from '#lib/time/lengths'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
-export const RATING_PERIOD_MS = 7 * 86_400_000
+export const RATING_PERIOD_MS = 7 * dayMs
 
 /** How long after closing people can add or change a takeaway, in ms. */
-export const CLOSING_ROUND_MS = 86_400_000
+export const CLOSING_ROUND_MS = dayMs
 
 /** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
 export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean {

@@ -1,16 +1,15 @@
 import type { Board, Instant } from '#domains/board/model/state'
 import { type EventStatus, isPublishedEvent } from '#domains/events/rules-status'
-
-const HOUR_MS = 3_600_000
+import { dayMs, hourMs } from '#lib/time/lengths'
 
 /** A running board counts as a meeting for this long after the event's end. After that, it was just left open. */
-export const OVERRUN_MS = 3 * HOUR_MS
+export const OVERRUN_MS = 3 * hourMs
 
 /** How long a board must have had no command before it closes by itself. */
-const QUIET_MS = HOUR_MS
+const QUIET_MS = hourMs
 
 /** Boards of older events stay open, so that an upgrade or a restore sends no emails about them. */
-export const AUTO_CLOSE_PERIOD_MS = 7 * 24 * HOUR_MS
+export const AUTO_CLOSE_PERIOD_MS = 7 * dayMs
 
 /** Whether a board that is still open has been left open, rather than running over. */
 export function isLeftOpen(endsAt: Instant, now: Instant): boolean {

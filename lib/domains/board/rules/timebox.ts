@@ -1,11 +1,12 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id, Instant } from '#domains/board/model/state'
+import { hourMs } from '#lib/time/lengths'
 import type { Situation, TableFacts } from './rule-input-types.ts'
 import { checkControlsTable, checkSitsAtTable, staleCommandRefusal } from './tables.ts'
 
 /** The most time that a timebox may have left. */
-export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
+export const LONGEST_TIMEBOX_MS = hourMs
 
 export type TimeboxCommand = Extract<BoardCommand, { timeboxId: Id }>
 

@@ -1,4 +1,5 @@
 import { type Current, type Id, type Instant, timeboxSeconds } from '#domains/board/model/state'
+import { hourMs } from '#lib/time/lengths'
 import type { TopicView } from './view.ts'
 
 /** `fits` has the open topics that still fit into the meeting, in order. `waiting` counts all open topics. */
@@ -11,7 +12,7 @@ export type Queue = {
 }
 
 /** No estimate is made if the meeting's end is more than this far away, in ms. */
-const MAX_DISTANCE_MS = 12 * 60 * 60 * 1000
+const MAX_DISTANCE_MS = 12 * hourMs
 
 /**
  * The expected time per topic, in ms: the mean of the discussed topics. If none has been discussed yet, it is the first

@@ -3,13 +3,14 @@ import { senderKeyOf } from '#domains/board/context/guest-cookie'
 import type { Id } from '#domains/board/model/state'
 import { rateLimitKeyOf } from '#lib/http/client-address'
 import { fail, ok, type Result } from '#lib/result'
+import { hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import type { BoardRequest } from './board-change-request.ts'
 
 /** The most commands from one participant in 5 seconds, far more than a person can click. */
 const burst = { points: 500, duration: 5 }
 /** The hourly limit for one participant, since each accepted command is stored permanently. */
-const hour = { points: 2_000, duration: 3_600 }
+const hour = { points: 2_000, duration: hourSeconds }
 /** A shared limit for all guests of a board, since one person can join under many names. 500 voters stay far below it. */
 const guests = { points: 20_000, duration: 600 }
 /** The limit for the guests of one IP address, so that they cannot use up the limit of all guests. */

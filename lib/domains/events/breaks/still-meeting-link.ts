@@ -10,6 +10,7 @@ import { db } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import type { StillMeetingAnswer } from './api.ts'
 import { answerStillMeeting } from './commands-quiet.ts'
 import { type BreakPreview, previewBreak } from './queries.ts'
@@ -17,7 +18,7 @@ import { type BreakPreview, previewBreak } from './queries.ts'
 // The link in the email “Are you still meeting?”. It lets an organizer answer that one question without signing in.
 
 /** Long, because there is only one email, and it goes to someone who has been away. */
-const linkLifetimeMs = 2 * 365 * 86_400_000
+const linkLifetimeMs = 2 * 365 * dayMs
 
 const tokenScopeOf = (seriesId: string, email: string): TokenScope => ({
   purpose: 'still-meeting',

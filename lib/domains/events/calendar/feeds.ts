@@ -14,6 +14,7 @@ import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { withLabel } from '#lib/text/wording'
 import { formatDate, formatEventTime, type HourCycle } from '#lib/time/date-format'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries.ts'
 
@@ -125,8 +126,6 @@ type FeedSpan = {
   cancelledAfter: Date
   limit: number
 }
-
-const dayMs = 86_400_000
 
 /**
  * The range of a calendar feed. Events stay for a year after they end, because calendars delete what leaves the feed.

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { prose } from '#lib/text/schemas'
+import { dayMs } from '#lib/time/lengths'
 import { t, tField } from '#lib/translation/t'
 
 const ratingError = () => t('Choose a number from 1 to 5.')
@@ -28,8 +29,6 @@ export const feedbackBody = z.discriminatedUnion('action', [
     .describe('Subscribes to future events. The link proves the email address, so no confirmation is needed.'),
 ])
 export type FeedbackLinkAction = z.output<typeof feedbackBody>
-
-const dayMs = 86_400_000
 
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
 export const thanksWindowMs = 30 * dayMs

@@ -3,6 +3,7 @@ import type { EventPageView } from '#domains/events/view'
 import { enqueueMail } from '#domains/mail/outbox'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
+import { minuteMs } from '#lib/time/lengths'
 import { invitationToken } from './mail.ts'
 import { findNextOpenEventId, lockAnnouncement, markSubscriberAnnounced } from './store.ts'
 
@@ -34,7 +35,7 @@ async function hasUpcomingRsvp(tx: Tx, subscriptionId: string): Promise<boolean>
 }
 
 /** The email that confirms a subscription doesn't warn against forwarding, so its page has a personal link only while it is new. */
-const personalLinkMs = 30 * 60_000
+const personalLinkMs = 30 * minuteMs
 
 /**
  * The event to offer someone who has confirmed their subscription, and where they save a seat.

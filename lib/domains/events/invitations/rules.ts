@@ -1,6 +1,7 @@
 import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#domains/events/rules'
 import { type EventState, isPublicEvent } from '#domains/events/rules-status'
 import { fail, ok, type Result, wrongField } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** An event can be announced while it is published and not over. */
@@ -16,7 +17,7 @@ export function checkInvitationLeadTime(
   days: number,
   now: Date,
 ): Result<null> {
-  const at = new Date(event.startsAt.getTime() - days * 86_400_000)
+  const at = new Date(event.startsAt.getTime() - days * dayMs)
   if (at <= now) return wrongField('inviteDays', t('That’s in the past. Enter fewer days, or send it now.'))
   return checkRsvpDeadline(event, at).ok
     ? ok(null)

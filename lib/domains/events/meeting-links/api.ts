@@ -7,6 +7,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { operation } from '#lib/http/handler/api-operation'
 import { perLanguage } from '#lib/language'
 import { linkToken, optionalBoolean } from '#lib/text/schemas'
+import { hourMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** Who joins by pressing Join. */
@@ -40,7 +41,7 @@ export type JoinOption =
   | ({ kind: 'board' } & CallAlternative)
 
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
-export const staysOpenMs = 60 * 60_000
+export const staysOpenMs = hourMs
 
 /** The scope of a personal meeting link's token. It omits the email address, so the link survives an address change. */
 export function meetingLinkTokenScope(rsvp: { eventId: string; generation: number }): TokenScope {

@@ -13,6 +13,7 @@ import type { Event } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { saveOrSendMessage } from './commands.ts'
 import { previewMessageMail } from './mail.ts'
@@ -21,7 +22,7 @@ import { countMessageRecipients } from './store.ts'
 // Shortly before an event, Organize offers a ready-made message with its topics, for invited people who haven't answered.
 
 /** How long before the start the message is offered. */
-export const topicsMessageLeadMs = 3 * 86_400_000
+export const topicsMessageLeadMs = 3 * dayMs
 
 const audience = ['unanswered']
 

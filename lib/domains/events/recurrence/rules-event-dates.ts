@@ -1,5 +1,6 @@
 import { startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import { localDateOf } from '#lib/time/dates'
+import { dayMs } from '#lib/time/lengths'
 import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './rules.ts'
 
 // Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that
@@ -7,8 +8,6 @@ import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './
 
 /** A series' recurrence rule and first date. "Every second week" counts from `firstDate`. */
 export type Schedule = { rule: string; firstDate: string }
-
-const dayMs = 86_400_000
 
 export const addDays = (day: string, days: number): string =>
   new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)

@@ -7,13 +7,14 @@ import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/tok
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { ok, type Result } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import type { FutureEventsChoice } from './api.ts'
 import { makeRegular } from './commands.ts'
 
 // After saving a seat, a guest can subscribe to invitations to future events, or get a seat at every event of the
 // series.
 
-const optionLifetimeMs = 86_400_000
+const optionLifetimeMs = dayMs
 
 const tokenScopeOf = (email: string, choice: FutureEventsChoice): TokenScope => ({
   purpose: 'future-events',

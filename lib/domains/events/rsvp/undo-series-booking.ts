@@ -13,12 +13,13 @@ import type { Event } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import { formatEventTime } from '#lib/time/date-format'
+import { dayMs } from '#lib/time/lengths'
 import { cancelLockedRsvp } from './commands.ts'
 import { deleteLockedRsvp } from './commands-delete.ts'
 
 // The Undo of “Save me a seat every time”, for when someone else pressed it on a forwarded link.
 
-const linkLifetimeMs = 90 * 86_400_000
+const linkLifetimeMs = 90 * dayMs
 
 /** Who booked which series, and when. */
 type Booking = { seriesId: string; personId: string; email: string; bookedAt: Date }

@@ -10,11 +10,12 @@ import { env } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { rsvpCountText } from './view.ts'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
-const batchWindowMs = 10 * 60_000
+const batchWindowMs = 10 * minuteMs
 
 /** Schedules the email that asks organizers to approve RSVPs. Further RSVPs until then share that email. */
 export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {

@@ -2,6 +2,7 @@ import { checkEventAcceptsRsvps } from '#domains/events/rules'
 import type { EventStatus } from '#domains/events/rules-status'
 import type { SeatMode } from '#domains/events/schema'
 import { formatTimeInput } from '#lib/time/date-format'
+import { hourMs } from '#lib/time/lengths'
 
 export type SeatStatus = 'going' | 'waitlisted'
 
@@ -33,8 +34,6 @@ export type SeatPlan = {
   /** The number of RSVPs that an organizer still has to approve. They are on no waitlist. */
   unapproved: number
 }
-
-const hourMs = 3_600_000
 
 /** The waitlist closes this many ms before the start. */
 export const waitlistClosesMs = 2 * hourMs

@@ -1,8 +1,9 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { hourMs } from '#lib/time/lengths'
 
 /** The timeout of the export's transaction. It is long because a slow download keeps the transaction open. */
-const timeout = 60 * 60_000
+const timeout = hourMs
 
 /** Runs `work` on a consistent snapshot of the database, without blocking other transactions. */
 export function withDatabaseSnapshot<T>(work: (tx: Tx) => Promise<T>): Promise<T> {

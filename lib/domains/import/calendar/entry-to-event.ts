@@ -4,13 +4,12 @@ import { formatLongDate } from '#domains/import/find-dates-and-times'
 import { fieldToSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
 import type { PlannedEvent, ReaderContext } from '#domains/import/planned-item-types'
 import { findUrls, isWebUrl } from '#lib/markdown/urls'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 
 /** A calendar entry (VEVENT), with its start time and its line number in the file. */
 export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }
-
-const dayMs = 86_400_000
 
 export function propertyText(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()

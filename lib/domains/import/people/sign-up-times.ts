@@ -2,6 +2,7 @@ import { detectDayMonthOrders, findLabeledDate } from '#domains/import/find-date
 import type { Row } from '#domains/import/rules-table-rows'
 import type { ImportOptions } from '#domains/import/schema'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { lettersOf } from './rules-status-keywords.ts'
 
@@ -16,7 +17,6 @@ const otherTimeHeader = /birth|updat|modif|chang|last|check|cancel|expir|invit|g
 
 const clock = /(\d\d?):(\d\d)(?::(\d\d(?:\.\d{1,9})?))?\s?(?:([ap])\.?\s?m\b)?/i
 const utcOffset = /([+-])(\d\d?):?(\d\d)?$/
-const dayMs = 86_400_000
 const excelEpoch = Date.UTC(1899, 11, 30)
 
 /** A time in milliseconds, under both readings of a date such as 02/03/2025. */

@@ -24,9 +24,10 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
-const timeout = 30 * 60_000
+const timeout = 30 * minuteMs
 const notAnOrganizer = () => organizersOnly(t('Only organizers can import.'))
 
 /**

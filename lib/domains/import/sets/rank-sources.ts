@@ -1,6 +1,7 @@
 import { findTimes } from '#domains/import/find-dates-and-times'
 import { technicalKey } from '#domains/import/markdown/front-matter'
 import type { Fact, FactLine } from '#domains/import/planned-item-types'
+import { dayMs } from '#lib/time/lengths'
 import type { Outline } from './file-outline.ts'
 import { factLabels, unrelatedDateLabel } from './meeting-dates.ts'
 
@@ -11,7 +12,7 @@ export const dayOf = ({ sources }: Outline, source: string) => sources.get(sourc
 export const nameOfSource = (source: string) => source.replace(/^\w+:/, '').replaceAll('_', ' ')
 // A post announces its meeting up to 90 days ahead.
 export const isSoonAfter = (day: string, earlier: string) =>
-  day > earlier && Date.parse(day) - Date.parse(earlier) <= 90 * 86_400_000
+  day > earlier && Date.parse(day) - Date.parse(earlier) <= 90 * dayMs
 
 /** The commonest weekday, from 0 for Sunday, and its share of these days. */
 export function commonestWeekdayOf(days: readonly string[]): { weekday: number; share: number } {

@@ -11,6 +11,7 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { dayMs, hourMs, hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import {
   type AddressSide,
@@ -44,7 +45,7 @@ export async function requestAddressChange(
     const allowed = oldIsGone ? await checkMayChangeWithoutOldMailbox(tx, person, actor.sessionId) : ok(null)
     if (!allowed.ok) return allowed
     const now = await readDatabaseTime(tx)
-    const expiresAt = new Date(now.getTime() + (oldIsGone ? objectionMs : addressChangeHours * 3_600_000))
+    const expiresAt = new Date(now.getTime() + (oldIsGone ? objectionMs : addressChangeHours * hourMs))
     const { sessionId } = actor
     const wanted = {
       personId: person.id,
@@ -62,7 +63,9 @@ export async function requestAddressChange(
     const { dropped } = await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
     // Refuse if the rate limit dropped the email to the old address, since its owner would have no chance to object.
     if (dropped && oldIsGone)
-      return fail('limited', 'too-many', t('You’ve asked too often. Try again in an hour.'), { retryAfter: 3_600 })
+      return fail('limited', 'too-many', t('You’ve asked too often. Try again in an hour.'), {
+        retryAfter: hourSeconds,
+      })
     await enqueueMail(tx, { kind: 'address-to', to: input.email, ...mail })
     return ok(null)
   })
@@ -183,7 +186,7 @@ async function applyEmailChangeAnswer(
     // The change stays open a day longer, in case the worker is down when the job is due.
     await tx.addressChange.update({
       where: { id: change.id },
-      data: { expiresAt: new Date(+now + objectionMs + 86_400_000) },
+      data: { expiresAt: new Date(+now + objectionMs + dayMs) },
     })
   }
   return ok(null)

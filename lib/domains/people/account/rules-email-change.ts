@@ -1,12 +1,13 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** How many hours the old and the new email address have to confirm a change. */
 export const addressChangeHours = 24
 
 /** In ms: how long an old address that was reported lost can object to a change, once the new one has confirmed. */
-export const objectionMs = 3 * 86_400_000
+export const objectionMs = 3 * dayMs
 
 /** Which of the two email addresses a link was sent to. */
 export type AddressSide = 'old' | 'new'

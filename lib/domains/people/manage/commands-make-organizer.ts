@@ -9,6 +9,7 @@ import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress } from '#lib/text/schemas'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** Stands in for the browser hash in command-line sign-ins. No browser has it, so only the link works, not the code. */
@@ -55,7 +56,7 @@ async function promoteToOrganizer(tx: Tx, email: string): Promise<void> {
 
 async function createSignInLink(tx: Tx, email: string): Promise<string> {
   const now = await readDatabaseTime(tx)
-  const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
+  const expiresAt = new Date(now.getTime() + signInMinutes * minuteMs)
   const id = await store.createSignInRequest(tx, {
     email,
     browser: commandLineBrowser,

@@ -7,6 +7,7 @@ import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
+import { hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { maxOffersPerHour, offerTokenScope } from './rules.ts'
 import type { OfferInput } from './schema.ts'
@@ -38,7 +39,7 @@ export async function submitOffer(actor: Actor, input: OfferInput): Promise<Resu
     const now = await readDatabaseTime(tx)
     if ((await store.countOffersInLastHour(tx, email, now)) >= maxOffersPerHour)
       return fail('limited', 'too-many', t('You’ve sent three offers this hour. Try again later.'), {
-        retryAfter: 3600,
+        retryAfter: hourSeconds,
       })
     await notifyOrganizers(tx, await store.createOffer(tx, { ...offer, confirmedAt: now }))
     return ok({ confirmed: true })

@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { editConflict, fail, ok, type Result } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { offerStateOf, type StoredState } from './rules-states.ts'
 import { isTalkRequestForm } from './view-forms.ts'
@@ -14,7 +15,7 @@ export function offerTokenScope(offer: { email: string }): TokenScope {
 }
 
 export function offerConfirmationExpiryOf(createdAt: Date): Date {
-  return new Date(createdAt.getTime() + unconfirmedOfferDays * 86_400_000)
+  return new Date(createdAt.getTime() + unconfirmedOfferDays * dayMs)
 }
 
 /** The refusal for an unknown or unconfirmed offer. */

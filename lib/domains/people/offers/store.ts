@@ -1,6 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event, Offer, OfferMessage as OfferMessageRow } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
+import { hourMs } from '#lib/time/lengths'
 import { offerStateOf, storedStates } from './rules-states.ts'
 import type { ListedOffer, OfferMessage, OfferState, OfferView } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
@@ -31,7 +32,7 @@ export async function markOfferConfirmed(tx: Tx, id: string, now: Date): Promise
 
 /** The number of offers from this email address that were confirmed within the last hour. */
 export async function countOffersInLastHour(tx: Tx, email: string, now: Date): Promise<number> {
-  return tx.offer.count({ where: { email, confirmedAt: { gt: new Date(now.getTime() - 3_600_000) } } })
+  return tx.offer.count({ where: { email, confirmedAt: { gt: new Date(now.getTime() - hourMs) } } })
 }
 
 /** The number of unanswered offers that were confirmed at or after `since`. */

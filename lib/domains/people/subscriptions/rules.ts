@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** Unconfirmed subscription requests are deleted after this many days. */
@@ -13,8 +14,6 @@ export const importRequestDays = 90
 
 /** For this many days after unsubscribing, the same link can undo it. */
 export const undoDays = 7
-
-const dayMs = 86_400_000
 
 export function subscribeRequestTokenScope(request: { email: string }): TokenScope {
   return { purpose: 'subscribe', subject: request.email, generation: 0 }

@@ -18,6 +18,7 @@ import { type FetchLimits, fetchExternalPage } from '#lib/http/outgoing/fetch-ex
 import { limitExternalFetches } from '#lib/http/rate-limits'
 import { isId, newId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { minuteMs } from '#lib/time/lengths'
 import { withoutTrackingParameters } from '#lib/tracking'
 import { t } from '#lib/translation/t'
 import {
@@ -104,7 +105,7 @@ export async function decideSuggestionFolder(
     await recordAuditEntry(tx, actor, { act, subject: 'library' })
     return ok(null)
   }
-  return runTransactionOrRollBack(work, { timeout: 10 * 60_000 })
+  return runTransactionOrRollBack(work, { timeout: 10 * minuteMs })
 }
 
 const shown = 30

@@ -6,6 +6,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text/schemas'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { hasSameFields, mergeTagFields } from './rules.ts'
 import { longestDefinition, type TagInput } from './schema.ts'
@@ -70,7 +71,7 @@ function withLockedTag<Value>(
     return work(tx, tag, tag.revision !== revision || tag.isByFormerName)
   }
   // Each item with the tag is indexed for search again, and an import may have given it to thousands.
-  return runTransactionOrRollBack(run, { timeout: 10 * 60_000 })
+  return runTransactionOrRollBack(run, { timeout: 10 * minuteMs })
 }
 
 async function renameTag(tx: Tx, actor: Actor, tag: TagView, fields: TagFields): Promise<Result<SavedTag>> {

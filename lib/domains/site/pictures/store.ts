@@ -1,6 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
+import { dayMs } from '#lib/time/lengths'
 import type { PictureSize } from './rules.ts'
 
 /** A converted picture: two sizes in WebP, with the width and height of the large one. */
@@ -65,7 +66,7 @@ export async function readPicture(
 /** Deletes unused pictures, except those uploaded in the last day, since an open form may still use them. */
 export async function deleteUnusedPictures(tx: Tx): Promise<void> {
   await tx.$executeRaw`
-    DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - 86_400_000)} AND NOT EXISTS (${uses})`
+    DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - dayMs)} AND NOT EXISTS (${uses})`
 }
 
 export async function isPictureStored(tx: Tx, id: string): Promise<boolean> {

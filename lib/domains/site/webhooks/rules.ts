@@ -1,4 +1,5 @@
 import { perLanguage } from '#lib/language'
+import { dayMs } from '#lib/time/lengths'
 import { t, tIn } from '#lib/translation/t'
 import type { WebhookFormat } from './view.ts'
 
@@ -63,7 +64,7 @@ export function deliveryOutcomeOf({ status, text }: { status: number; text: stri
 }
 
 /** The longest pause that a Retry-After header can cause, in ms. */
-const maxPauseMs = 86_400_000
+const maxPauseMs = dayMs
 
 /** When sending may resume, given a Retry-After header (seconds or a date). Null if the header asks for no pause. */
 export function retryAfterDate(retryAfter: string, now: Date): Date | null {
