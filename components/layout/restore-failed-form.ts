@@ -1,11 +1,11 @@
 import {
-  type FormControl,
+  formControlsOf,
+  holdsUserInput,
   isCheckable,
-  markDraftSubmitted,
-  readTabDraft,
+  keepsOwnDraft,
   setControlValue,
-  storeTabDraft,
-} from '#components/ui/form-draft-storage.ts'
+} from '#components/ui/form-controls.ts'
+import { markDraftSubmitted, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { showToast } from '#components/ui/toasts.ts'
 import { hourMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
@@ -22,7 +22,6 @@ const storageKey = 'quorum draft of a broken form'
 const maxAgeMs = hourMs
 const pollIntervalMs = 100
 const pollTimeoutMs = 5_000
-const skippedInputTypes = /^(?:password|hidden|file|submit|button|image|reset)$/
 
 let lastSubmitted: (SubmittedForm & { isKept: boolean }) | null = null
 
@@ -33,7 +32,7 @@ export function startFormRecovery(): void {
     'submit',
     ({ target }) => {
       if (!(target instanceof HTMLFormElement)) return
-      const isKept = target.querySelector('[data-keeps-draft]') !== null
+      const isKept = keepsOwnDraft(target)
       lastSubmitted = { path: location.pathname, at: Date.now(), fields: readTypedFields(target), isKept }
     },
     true,
@@ -52,20 +51,11 @@ export function storeFailedForm(): TypedField[] {
   return lastSubmitted.fields.filter(({ value }) => value.trim() !== '')
 }
 
-function formControlsOf(form: HTMLFormElement): FormControl[] {
-  return [...form.elements].filter(
-    (element): element is FormControl =>
-      (element instanceof HTMLInputElement ||
-        element instanceof HTMLTextAreaElement ||
-        element instanceof HTMLSelectElement) &&
-      element.name !== '' &&
-      !skippedInputTypes.test(element.type) &&
-      element.autocomplete !== 'one-time-code',
-  )
-}
+const restorableControlsOf = (form: HTMLFormElement) =>
+  formControlsOf(form).filter((one) => one.name !== '' && holdsUserInput(one) && one.autocomplete !== 'one-time-code')
 
 function readTypedFields(form: HTMLFormElement): TypedField[] {
-  return formControlsOf(form)
+  return restorableControlsOf(form)
     .filter((control) => !isCheckable(control))
     .map((control) => ({
       name: control.name,
@@ -79,14 +69,14 @@ function restoreFields(fields: readonly TypedField[]): void {
   const began = Date.now()
   const timer = setInterval(() => {
     const form = [...document.forms].find((one) =>
-      fields.every(({ name }) => formControlsOf(one).some((control) => control.name === name)),
+      fields.every(({ name }) => restorableControlsOf(one).some((control) => control.name === name)),
     )
     const late = Date.now() - began > pollTimeoutMs
     if (!late && (!form || !Object.keys(form).some((name) => name.startsWith('__react')))) return
     clearInterval(timer)
     if (!form) return
     for (const { name, value } of fields) {
-      const control = formControlsOf(form).find((one) => one.name === name)
+      const control = restorableControlsOf(form).find((one) => one.name === name)
       if (control) setControlValue(control, value)
     }
     storeTabDraft(storageKey, '')

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Chips } from '#components/ui/chip.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { setControlValue } from '#components/ui/form-draft-storage.ts'
+import { setControlValue } from '#components/ui/form-controls.ts'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { tagChoicesFor } from '#domains/resources/tags/view-choices'
 import { t } from '#lib/translation/t'

@@ -52,18 +52,3 @@ function runIgnoringStorageErrors<T>(work: (storage: Storage) => T): T | null {
 
 /** The name of the DOM event fired on a form once its `markdown` field is autosaved. `detail` is the saved text. */
 export const autosavedEvent = 'autosaved'
-
-export type FormControl = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
-
-export const isCheckable = (control: FormControl): control is HTMLInputElement =>
-  /^(?:checkbox|radio)$/.test(control.type)
-
-/** Sets a form control's value and fires the events that user input would, so that React notices the change. */
-export function setControlValue(control: FormControl, value: string): void {
-  if (isCheckable(control)) {
-    if (String(control.checked) !== value) control.click()
-  } else if (control.value !== value) {
-    Object.getOwnPropertyDescriptor(Object.getPrototypeOf(control), 'value')?.set?.call(control, value)
-    for (const type of ['input', 'change']) control.dispatchEvent(new Event(type, { bubbles: true }))
-  }
-}

@@ -4,16 +4,8 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { t } from '#lib/translation/t'
 import { baseVersionFields } from './base-version-fields.ts'
 import { buttonClass } from './button-class.ts'
-import {
-  autosavedEvent,
-  draftKey,
-  type FormControl,
-  isCheckable,
-  markDraftSubmitted,
-  readTabDraft,
-  setControlValue,
-  storeTabDraft,
-} from './form-draft-storage.ts'
+import { type FormControl, formControlsOf, holdsUserInput, isCheckable, setControlValue } from './form-controls.ts'
+import { autosavedEvent, draftKey, markDraftSubmitted, readTabDraft, storeTabDraft } from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
 import { tRich } from './t-rich.ts'
 
@@ -21,11 +13,9 @@ type Values = Record<string, string>
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
 function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] {
-  return [...form.elements].flatMap((element): [string, FormControl][] => {
-    if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
-    const control = element as FormControl
+  return formControlsOf(form).flatMap((control): [string, FormControl][] => {
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
-    const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
+    const fixed = !holdsUserInput(control) || ('readOnly' in control && control.readOnly)
     // The key is the control's id. A Markdown editor takes over its textarea's id, so the textarea keeps its key in
     // `data-draft`.
     const key = control.dataset.draft ?? control.id

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react'
-import { setControlValue } from '#components/ui/form-draft-storage.ts'
+import { setControlValue } from '#components/ui/form-controls.ts'
 import { lengthToKeepOf, timeAfter } from './event-length.ts'
 
 type EndFollowsStart = {

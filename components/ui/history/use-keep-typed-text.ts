@@ -1,5 +1,6 @@
 import { usePathname } from 'next/navigation'
 import { useEffect, useLayoutEffect, useState } from 'react'
+import { formControlsOf, keepsOwnDraft } from '#components/ui/form-controls.ts'
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
 
@@ -40,14 +41,12 @@ export function useKeepTypedText(): void {
 
 const keyOf = (path: string, { id, name }: TextField): string => JSON.stringify([path, id, name])
 
-const keptFieldsOf = (form: HTMLFormElement): TextField[] => [...form.elements].filter(isKept)
+const keptFieldsOf = (form: HTMLFormElement): TextField[] => formControlsOf(form).filter(isKept)
 
 /** Leaves out forms that store their own drafts: those with `UnsavedDraft`, and the board's, which have no `action`. */
 function isKept(field: EventTarget | null): field is TextField {
   if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return false
 
   const { form, id, type } = field
-  if (!id || !textTypes.includes(type) || !form?.hasAttribute('action')) return false
-
-  return form.querySelector('[data-keeps-draft]') === null
+  return id !== '' && textTypes.includes(type) && form?.hasAttribute('action') === true && !keepsOwnDraft(form)
 }
