@@ -33,39 +33,52 @@ import { t } from '#lib/translation/t'
 const eventIdForm = z.object({ eventId: id })
 const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
 const done = { draft: 'saved', save: 'saved', publish: 'published', unpublish: 'taken-back' }
+const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
 
 /** Saves the notes and, depending on the button, publishes or unpublishes them. */
 export async function writeNotes(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const which = parse(eventIdForm, formValues(form))
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
+
   const { eventId } = which.value
-  const text = { textKind: 'notes', textId: eventId } as const
+  const text = textRefOf(eventId)
+  const path = paths.organizeNotes(eventId)
   const { values, failure: badPhoto } = await storeUploadedPhotos(text, form)
-  const step = await handleEditorButton(text, values, paths.organizeNotes(eventId))
+
+  const step = await handleEditorButton(text, values, path)
   if (step) return { ...step, failure: step.failure ?? badPhoto }
 
   const intent = notesIntent.parse(values.intent)
-  const refused = async (failure: Failure) =>
-    intent === 'unpublish' ? unpublishAfterFailedSave(eventId, values, failure) : { failure, values }
-  if (badPhoto) return refused(badPhoto)
+  const failure = badPhoto ?? (await trySaving(eventId, intent, values))
+  if (!failure) return redirectAfterTextSave(text, values, path, done[intent])
+
+  const refusal =
+    intent === 'unpublish' ? await unpublishAfterFailedSave(eventId, values, failure) : { failure, values }
+  if (failure.code !== 'edited-meanwhile') return refusal
+
+  return (await mergeWithSavedNotes(eventId, values, refusal.failure)) ?? refusal
+}
+
+/** Checks the form, and runs the command of its button. Returns why that failed, or null. */
+async function trySaving(eventId: string, intent: keyof typeof commands, values: FormValues): Promise<Failure | null> {
   const input = parse(notesBody, {
     ...values,
     board: changedPrivacySettings(values, intent !== 'draft'),
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),
   })
-  if (!input.ok) return refused(input.failure)
+  if (!input.ok) return input.failure
+
   const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
-  if (saved.ok) return redirectAfterTextSave(text, values, paths.organizeNotes(eventId), done[intent])
-  const answer = await refused(saved.failure)
-  const savedNotes =
-    saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
-  if (!savedNotes?.ok || !savedNotes.value.notes) return answer
-  return mergeFormAfterEditConflict(
-    text,
-    { failure: answer.failure, values },
-    notesToFormValues(savedNotes.value.notes),
-    mergeNotesEdit,
-  )
+  return saved.ok ? null : saved.failure
+}
+
+/** The form, merged with what someone else has saved meanwhile. Null if the saved notes can't be read. */
+async function mergeWithSavedNotes(eventId: string, values: FormValues, failure: Failure) {
+  const saved = await getNotesForEditor(await currentActor(), eventId)
+  if (!saved.ok || !saved.value.notes) return null
+
+  const theirs = notesToFormValues(saved.value.notes)
+  return mergeFormAfterEditConflict(textRefOf(eventId), { failure, values }, theirs, mergeNotesEdit)
 }
 
 /** The form's values, after storing any photos that a browser without JavaScript has sent as files. */
