@@ -63,10 +63,15 @@ export function makeStaticFileHandler(build: string, builds: string): Handler {
   }
 }
 
+/** Chromium compiles such a script in the background as it arrives, instead of each function at its first call. */
+const compileHint = Buffer.from('//# allFunctionsCalledOnLoad\n')
+
 async function loadStaticFile(path: string): Promise<StaticFile> {
   const extension = extname(path)
   const type = contentTypes[extension] ?? 'application/octet-stream'
-  const file: StaticFile = { type, plain: await readFile(path), compressed: {} }
+  const stored = await readFile(path)
+  const plain = extension === '.js' ? Buffer.concat([compileHint, stored]) : stored
+  const file: StaticFile = { type, plain, compressed: {} }
   if (!compressible.has(extension)) return file
 
   file.compressed.gzip = await promisify(gzip)(file.plain)

@@ -8,15 +8,16 @@ import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { makeStaticFileHandler } from '#lib/http/server/static-files'
 
-const script = 'let tea = 1\n'.repeat(1_000)
+const stored = 'let tea = 1\n'.repeat(1_000)
+const script = `//# allFunctionsCalledOnLoad\n${stored}`
 let builds: string
 let server: Server
 
 beforeAll(async () => {
   builds = mkdtempSync(join(tmpdir(), 'quorum-static-'))
   const files = {
-    'new/static/chunks/a.js': script,
-    'new/static/chunks/later.js': script,
+    'new/static/chunks/a.js': stored,
+    'new/static/chunks/later.js': stored,
     'new/static/media/b.woff2': 'font',
     'old/static/chunks/c.css': 'p {}',
   }
