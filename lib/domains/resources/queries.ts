@@ -43,7 +43,12 @@ export async function getResourceForEditor(actor: Actor, id: string): Promise<Re
   return resource ? ok(resource) : noSuchResource()
 }
 
-/** The slugs of resources, for the sitemap. All resources are public. */
+/** The slugs of resources for the sitemap, latest first. All resources are public. */
 export async function getResourceSlugs(): Promise<string[]> {
-  return store.listResourceSlugs(db())
+  const rows = await db().resource.findMany({
+    select: { slug: true },
+    orderBy: [{ createdAt: 'desc' }, { id: 'asc' }],
+    take: 20_000,
+  })
+  return rows.map(({ slug }) => slug)
 }

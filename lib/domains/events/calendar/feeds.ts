@@ -115,10 +115,6 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
   }
 }
 
-export async function getEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
-  return listEventSitemapEntries()
-}
-
 type FeedSpan = {
   /** Past events are included if they ended after this time. */
   endedAfter: Date
@@ -219,7 +215,7 @@ async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> 
 }
 
 /** The slug and modification time of public events that have a page of their own, up to 20,000. */
-async function listEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
+export async function getEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
   const events = await db().event.findMany({
     where: publicEvents,
     select: { slug: true, updatedAt: true, status: true, overAt: true, notes: { select: { status: true } } },

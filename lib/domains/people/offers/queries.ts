@@ -1,5 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
+import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -7,7 +8,6 @@ import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-filtered-list.ts'
 import { listTalkMatches } from './store-talk-matches.ts'
-import { listRequestedTalkTopics } from './store-talk-topics.ts'
 import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
@@ -36,9 +36,21 @@ export async function getTalkMatches(actor: Actor, offerId: string | null = null
   return isOrganizer(actor) ? listTalkMatches({ offerId, limit: 10 }) : []
 }
 
-/** The topics that people want to learn about and that organizers have published. Visible to everyone. */
+const maxTalkTopics = 30
+
+/** The topics that people want to learn about and that organizers have published, latest first, until a talk is planned. */
 export async function getRequestedTalkTopics(): Promise<string[]> {
-  return listRequestedTalkTopics()
+  const rows = await db().offer.findMany({
+    where: {
+      publicTopic: { not: null },
+      confirmedAt: { not: null },
+      OR: [{ state: 'new' }, { state: 'answered', planned: false }],
+    },
+    select: { publicTopic: true },
+    orderBy: [{ confirmedAt: 'desc' }, { id: 'asc' }],
+    take: maxTalkTopics,
+  })
+  return [...new Set(rows.flatMap(({ publicTopic }) => publicTopic ?? []))]
 }
 
 export async function getOfferConfirmationPageData(

@@ -88,16 +88,6 @@ export async function listPossibleDuplicates(
   return rows.map((row) => ({ ...row, kind: resourceKindOf(row.kind) }))
 }
 
-/** The slugs of resources, latest first. */
-export async function listResourceSlugs(tx: Tx): Promise<string[]> {
-  const rows = await tx.resource.findMany({
-    select: { slug: true },
-    orderBy: [{ createdAt: 'desc' }, { id: 'asc' }],
-    take: 20_000,
-  })
-  return rows.map(({ slug }) => slug)
-}
-
 /** Deletes the suggestions with this URL or a variant of it. Returns false if there are none. */
 export async function deleteSuggestionsByUrl(tx: Tx, url: string): Promise<boolean> {
   return (await tx.$executeRaw`DELETE FROM "Suggestion" WHERE url_key("url") = url_key(${url})`) > 0
