@@ -1,6 +1,5 @@
 import { getSitemap } from '#domains/feeds/queries'
 import { toSitemap } from '#domains/feeds/view'
-import { visitor } from '#lib/auth/actor'
 import { feedResponse } from '#lib/http/feed-response'
 
 // Generate the sitemap per request. At build time, the site's URL and database are unknown.
@@ -9,6 +8,6 @@ export const dynamic = 'force-dynamic'
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'application/xml; charset=utf-8',
-    text: toSitemap(await getSitemap(visitor)),
+    text: toSitemap(await getSitemap()),
   }))
 }

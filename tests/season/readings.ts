@@ -200,7 +200,7 @@ export async function readSite(world: World): Promise<Reading[]> {
       ...(user.name === visitorName && {
         'the feeds': Promise.all([
           getFeed(),
-          getSitemap(actor),
+          getSitemap(),
           getPublicCalendar(),
           getPastMeetingsPage(1),
           getLibraryFirstPage(),

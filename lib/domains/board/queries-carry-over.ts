@@ -123,7 +123,7 @@ export async function getCarryOverTopicsForRsvp(
   }
 }
 
-/** The titles of the topics that can be carried over to an event. The caller checks that the actor may see it. */
+/** The titles of the topics that can be carried over to an event. The caller checks who may see it. */
 export async function getCarryOverTopicTitles(eventId: string): Promise<{ id: string; title: string }[]> {
   return (await readTopicsToCarryOver(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
 }

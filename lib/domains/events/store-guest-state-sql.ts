@@ -29,5 +29,5 @@ export function awaitsApprovalSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND ${alias}."awaitsApproval")`)
 }
 
-/** The same for the RSVP `r`, as a constant that other domains may use. */
+/** The same for the RSVP `r`. It is a constant, since other domains may call only a store's functions that take `tx`. */
 export const rsvpAwaitsApprovalSql: Prisma.Sql = awaitsApprovalSql('r')

@@ -2,7 +2,7 @@ import { getEventNewsFeedItems, getEventSitemapEntries } from '#domains/events/c
 import { excerptOf, topicTitlesOf } from '#domains/notes/view'
 import { getResourceSlugs, listEntries } from '#domains/resources/queries'
 import { getSite, siteNameWithSampleSuffix } from '#domains/site/queries'
-import type { Actor } from '#lib/auth/actor'
+import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -38,11 +38,11 @@ export async function getFeed(): Promise<FeedView> {
 }
 
 /** All public pages for the sitemap, the most important first. */
-export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
+export async function getSitemap(): Promise<SitemapPage[]> {
   const [events, notes, entries, resources, topics] = await Promise.all([
     getEventSitemapEntries(),
     listNotesForSitemap(),
-    listEntries(actor),
+    listEntries(visitor),
     getResourceSlugs(),
     listTopicsForSitemap(),
   ])

@@ -16,7 +16,7 @@ import {
 } from '#domains/resources/library/view-library'
 import { findLinkedItemIds, findResourceByUrl } from '#domains/resources/mentions/store'
 import { readCurrentTagKey } from '#domains/resources/tags/store'
-import { listCommonTags } from '#domains/resources/tags/tags'
+import { getCommonTags } from '#domains/resources/tags/tags'
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -62,7 +62,7 @@ export async function getRestOfLibrary(
   const drafts = mayEditLibrary(actor)
   const counts = await countItems({ drafts })
 
-  // The first page counts as a full one, however many items it shows.
+  // Page 1 shows `shownIds`, and the other items fill the pages from 2.
   const { page, pages } = pageOf(perPage + counts.found - shownIds.size, askedPage, perPage)
   if (page === 1) return { ...counts, items: [], page, pages }
 
@@ -104,7 +104,7 @@ const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[
 
 /** The tags that the library's page offers, the most used first. */
 export async function getMostUsedTags(): Promise<LibraryTag[]> {
-  const tags = await listCommonTags(db(), tagsOffered)
+  const tags = await getCommonTags(tagsOffered)
   return tags.toSorted((one, other) => other.uses - one.uses)
 }
 

@@ -1,10 +1,6 @@
 import { isSimilarTitle, titleSimilaritySql } from '#domains/search/store'
-import { db, type Tx } from '#lib/db/client'
+import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-
-export async function getSimilarInLibrary(words: string, limit: number): Promise<LibraryHit[]> {
-  return findLibraryItemsBySimilarTitle(db(), words, limit)
-}
 
 /** A search result. `entry` is the slug if it is a library page; `url` is the URL of a resource, if it has one. */
 export type LibraryHit = { title: string; entry: string | null; url: string | null; kind: string }
@@ -12,8 +8,8 @@ export type LibraryHit = { title: string; entry: string | null; url: string | nu
 const title = Prisma.raw('title')
 
 /** Resources and published library pages with a similar title, the most similar first. */
-async function findLibraryItemsBySimilarTitle(tx: Tx, words: string, limit: number): Promise<LibraryHit[]> {
-  return tx.$queryRaw<LibraryHit[]>`
+export async function getSimilarInLibrary(words: string, limit: number): Promise<LibraryHit[]> {
+  return db().$queryRaw<LibraryHit[]>`
     SELECT title, entry, url, kind FROM (
       SELECT title, slug AS entry, NULL AS url, kind FROM "Entry" WHERE status = 'published'
       UNION ALL

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { getFeed, getSitemap } from '#domains/feeds/queries'
 import { toAtom, toJsonFeed } from '#domains/feeds/view'
 import { markNotesUnpublished } from '#domains/notes/store'
-import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { formatDate } from '#lib/time/date-format'
@@ -34,7 +33,7 @@ it('has public events and published notes, the latest change first', async () =>
     `Next · ${dayOf(next)}`,
   ])
   expect(new Set(feed.items.map(({ id }) => id)).size).toBe(3)
-  const urls = (await getSitemap(visitor)).map(({ url }) => new URL(url).pathname)
+  const urls = (await getSitemap()).map(({ url }) => new URL(url).pathname)
   expect(urls).toContain(`/events/${next.slug}`)
   expect(urls).toContain(`/notes/${next.slug}`)
   for (const path of [`/events/${draft.slug}`, `/notes/${draft.slug}`, `/notes/${other.slug}`])
@@ -83,6 +82,6 @@ it('lists resources and the topics of public notes in the sitemap', async () => 
   const [unpublished, draft] = [await notesOn('2026-05-14', '## Paxos'), await notesOn('2026-06-11', '## Zab')]
   await db().notes.update({ where: { eventId: unpublished.id }, data: { status: 'draft' } })
   await db().event.update({ where: { id: draft.id }, data: { status: 'draft' } })
-  const urls = (await getSitemap(visitor)).map(({ url }) => new URL(url).pathname)
+  const urls = (await getSitemap()).map(({ url }) => new URL(url).pathname)
   expect(urls.filter((path) => path.split('/').length > 3)).toEqual(['/resources/item/tail', '/notes/2026-04-09/raft'])
 })

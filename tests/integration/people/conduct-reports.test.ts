@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest'
+import type { ServerResponse } from 'node:http'
+import { afterAll, expect, it } from 'vitest'
+import { POST as postReport } from '#app/api/reports/route'
 import {
   countReportReaders,
   getReports,
@@ -8,16 +10,35 @@ import {
 import { reportAnswer, reportBody } from '#domains/people/schema-conduct-reports'
 import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
+import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
+import { closeRateLimiters } from '#lib/http/rate-limits'
+import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 const what = 'Somebody shouted at somebody.'
 
+afterAll(closeRateLimiters)
+
+/** Sends a report through its route, which knows who is signed in. */
+async function reportAs({ sessionId }: { sessionId: string }): Promise<Response> {
+  const [cookie = ''] = (await sessionCookie(sessionId)).split(';')
+  const headers = { cookie, 'content-type': 'application/json' }
+  const request = new Request('http://127.0.0.1:3000/api/reports', {
+    method: 'POST',
+    headers,
+    body: JSON.stringify({ what }),
+  })
+
+  const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
+  return withRequestContext(context, () => postReport(request, { params: Promise.resolve({}) }))
+}
+
 it('saves a report without its author, and emails organizers nothing of its text', async () => {
   const [olga, ole, ana] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer'), await aMember('Ana')]
-  valued(await submitConductReport(reportBody.parse({ what, place: '', contact: '' })))
+  expect((await reportAs(ana)).status).toBe(202)
   expect(JSON.stringify(await db().report.findMany())).not.toMatch(new RegExp(`${ana.id}|ana@`))
   expect(await queued()).toEqual([`report-filed ${ole.email}`, `report-filed ${olga.email}`])
   await deliver()

@@ -18,7 +18,7 @@ import { listSeriesWith } from './store.ts'
 /** What Take a break would do. `skipped` and `canceled` are days in words, and `readers` says which guests get an email. */
 export type BreakPreview = { skipped: string[]; canceled: string[]; readers: string | null; invited: number }
 
-/** The caller must have checked that the actor is an organizer. */
+/** Call it only for organizers. */
 export async function previewBreak(actor: Actor, seriesId: string): Promise<BreakPreview> {
   const changes = await planBreak(db(), seriesId, defaultBreakReason(), new Date())
   const { skips = [], cancellations = [] } = Object.groupBy(changes, ({ removal }) =>

@@ -88,11 +88,11 @@ function paginate<Row>(
   rows: readonly Row[],
   sectionsOf: (rows: Row[]) => Section[],
 ): StaticPage[] {
-  const { pages: length } = pageOf(rows.length, 1, itemsPerPage)
+  const { pages } = pageOf(rows.length, 1, itemsPerPage)
   const pathOf = (at: number) => (at === 0 ? path : `${path}-${at + 1}`)
-  return Array.from({ length }, (_, at) => {
+  return Array.from({ length: pages }, (_, at) => {
     const items = [
-      ...(at + 1 < length ? [{ title: t('Next page'), path: pathOf(at + 1) }] : []),
+      ...(at + 1 < pages ? [{ title: t('Next page'), path: pathOf(at + 1) }] : []),
       ...(at > 0 ? [{ title: t('Previous page'), path: pathOf(at - 1) }] : []),
     ]
     return {

@@ -6,7 +6,7 @@ import type { LibraryItem } from '#domains/resources/library/view-library'
 import { getIsOutsider, getSiteTexts } from '#domains/site/queries'
 import { emptyText, type SiteText, type SiteTexts, siteTextKeys } from '#domains/site/view'
 import type { Actor } from '#lib/auth/actor'
-import { db, type Tx } from '#lib/db/client'
+import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn } from '#lib/markdown/wiki'
@@ -133,13 +133,9 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
   return ok({ links: links.slice(0, listLimits.broken), hasMore: links.length > listLimits.broken })
 }
 
-export async function getNextEventAcceptingTopics(): Promise<NextBoard | null> {
-  return readNextEventAcceptingTopics(db())
-}
-
 /** The next event whose board accepts topics and has not started the discussion. Null if there is none. */
-async function readNextEventAcceptingTopics(tx: Tx): Promise<NextBoard | null> {
-  const [next] = await tx.$queryRaw<NextBoard[]>`
+export async function getNextEventAcceptingTopics(): Promise<NextBoard | null> {
+  const [next] = await db().$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
      WHERE event_is_published_and_upcoming(e, clock_timestamp())
        AND (b."id" IS NULL OR (b."proposing" AND b."phase" IN ('collecting', 'voting')))

@@ -48,11 +48,6 @@ export async function getTagNames(): Promise<string[]> {
   return tags.map(({ name }) => name)
 }
 
-/** The most used tags, sorted by name. */
-export async function getCommonTags(limit: number): Promise<{ name: string }[]> {
-  return listCommonTags(db(), limit)
-}
-
 export async function getTagPage(tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: ReturnType<typeof sections>[number]) => ({
     ...section,
@@ -82,8 +77,8 @@ export async function getTags(requestedPage = 1): Promise<PagePosition & { place
 const itemColumns = { key: true, name: true, stage: true, uses: true } as const
 
 /** The most used tags, sorted by name. */
-export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagItem, 'stage'>[]> {
-  return tx.$queryRaw`
+export async function getCommonTags(limit: number): Promise<Omit<TagItem, 'stage'>[]> {
+  return db().$queryRaw`
     SELECT * FROM (SELECT "key", "name", "uses" FROM "Tag" WHERE "uses" > 0 ORDER BY "uses" DESC, "key" LIMIT ${limit}) common
     ORDER BY ${alphabeticalSql('"key"')}`
 }
