@@ -57,7 +57,8 @@ async function buildBare(bench: Bench, clone: string): Promise<void> {
   await runProgram(bench, [join(bin, 'prisma'), 'generate'], { cwd: clone, env: cloneEnv(clone) })
   const trim = "await (await import('./lib/cli/serve/fonts.ts')).trimFonts()"
   await runProgram(bench, [process.execPath, '--input-type=module', '-e', trim], { cwd: clone, env: cloneEnv(clone) })
-  await runProgram(bench, [join(bin, 'next'), 'build'], { cwd: clone, env: cloneEnv(clone) })
+  // This clone has no Node of its own, and the machine's may be too old for our code.
+  await runProgram(bench, [process.execPath, join(bin, 'next'), 'build'], { cwd: clone, env: cloneEnv(clone) })
 }
 
 /** Seconds until PostgreSQL starts in an existing folder and Next serves a file of its build. */
@@ -78,7 +79,7 @@ async function startBare(bench: Bench, clone: string): Promise<number> {
   const port = await freePort()
   const next = join(clone, 'node_modules', '.bin', 'next')
   const server = await timed(async () => {
-    const command = [next, 'start', '-H', '127.0.0.1', '-p', String(port)]
+    const command = [process.execPath, next, 'start', '-H', '127.0.0.1', '-p', String(port)]
     await startProgram(bench, command, { cwd: clone, env: cloneEnv(clone) }, /Ready in/)
     await fetchWhole(`http://127.0.0.1:${port}/_next/static/chunks/${file}`)
   })
