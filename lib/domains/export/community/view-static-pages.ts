@@ -99,8 +99,8 @@ function paginate<Row>(
       path: pathOf(at),
       title,
       lead:
-        length > 1
-          ? t('Page {page} of {total}', { page: at + 1, total: length })
+        pages > 1
+          ? t('Page {page} of {total}', { page: at + 1, total: pages })
           : rows.length > 0
             ? ''
             : t('Nothing here yet.'),
