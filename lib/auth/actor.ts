@@ -9,7 +9,7 @@ export type Member = {
   sessionId: string
 }
 
-/** Who makes a request: the first argument of each query and command that depends on it (rule 9). */
+/** Who makes a request. Queries and commands that need to know this take it as their first argument (rule 9). */
 export type Actor = { kind: 'visitor' } | Member
 
 export const visitor: Actor = { kind: 'visitor' }

@@ -37,7 +37,7 @@ export function strayQueries({ path, text }: Source): string[] {
   return (found ?? []).map((what) => `${path}: ${what} outside of a server file in lib/`)
 }
 
-/** A function that ignores its actor would look as if it checked permissions (rule 9). */
+/** Finds unused `_actor` parameters. They suggest a permission check where there is none (rule 9). */
 export function ignoredActors({ path, text }: Source): string[] {
   return path.startsWith('lib/') && /\b_actor\b/.test(text) ? [`${path}: takes an actor that it ignores`] : []
 }
