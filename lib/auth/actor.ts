@@ -9,7 +9,7 @@ export type Member = {
   sessionId: string
 }
 
-/** Who makes a request. Queries and commands that need to know this take it as their first argument (rule 9). */
+/** The visitor or member who makes a request. It is the first argument of queries and commands that need it. */
 export type Actor = { kind: 'visitor' } | Member
 
 export const visitor: Actor = { kind: 'visitor' }

@@ -37,7 +37,7 @@ export function strayQueries({ path, text }: Source): string[] {
   return (found ?? []).map((what) => `${path}: ${what} outside of a server file in lib/`)
 }
 
-/** Finds unused `_actor` parameters. They suggest a permission check where there is none (rule 9). */
+/** Finds unused `_actor` parameters (rule 9), which make a function look as if it checked permissions. */
 export function ignoredActors({ path, text }: Source): string[] {
   return path.startsWith('lib/') && /\b_actor\b/.test(text) ? [`${path}: takes an actor that it ignores`] : []
 }

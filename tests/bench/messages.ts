@@ -38,7 +38,7 @@ type Arrived = { ids: Map<string, string>; repeats: number; perSecond: number; s
 export async function measureMessages(bench: Bench): Promise<Findings> {
   const { fewMailed, manyMailed } = bench.size
   const post = await openPost(bench)
-  const quick = await sendWhole(post, manyMailed, LARGE_HEAP_MB)
+  const withLargeHeap = await sendWhole(post, manyMailed, LARGE_HEAP_MB)
   const few = await sendWhole(post, fewMailed, SMALL_HEAP_MB)
   const many = await sendWhole(post, manyMailed, SMALL_HEAP_MB)
   const mailer = await forkScript<MailerAsk, number>(bench, 'mailer.ts')
@@ -48,7 +48,7 @@ export async function measureMessages(bench: Bench): Promise<Findings> {
   const cut = await sendInterrupted(post, manyMailed)
   const count = (people: number) => people.toLocaleString('en')
   const what = `message to ${count(manyMailed)} guests`
-  const speed = { ours: quick.perSecond, yardstick: alone }
+  const speed = { ours: withLargeHeap.perSecond, yardstick: alone }
   const memory = { ours: many.megabytes, yardstick: few.megabytes }
   const leftOut = { ours: manyMailed - cut.ids.size, yardstick: manyMailed - many.ids.size }
   return {

@@ -9,6 +9,7 @@ function pagesFor(count: number) {
     date: '2026-03-05',
   }))
 
+  // The cast is safe: the list needs no other fields of an event.
   return staticEventLists(events as never, []).map(({ path, lead, sections }) => {
     const lists = sections.map((section) => ('items' in section ? section.items : []))
     const links = lists.pop()?.map(({ title, path }) => `${title}: ${path}`)
