@@ -156,6 +156,7 @@ export const paths = {
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
   organizeAutomaticMails: () => '/organize/mail#automatic',
+  organizeMailLimit: () => '/organize/mail#limit',
   organizeMailStatus: (id: string) => `/organize/mail/${encodePart(id)}`,
   organizeReports: (params: { page?: number } = {}) => `/organize/reports${queryString(params)}`,
   organizeOffers: ({ kind, stepFree, ...params }: OffersQuery = {}) =>

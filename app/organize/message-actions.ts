@@ -6,6 +6,7 @@ import type { FormState } from '#components/ui/form/form-state.ts'
 import {
   cancelScheduledMessage,
   saveOrSendPreviewedMessage,
+  stopWaitingMessage,
   takeMessageOffRsvpPage,
 } from '#domains/events/messages/commands'
 import { getMessage } from '#domains/events/messages/queries'
@@ -40,6 +41,14 @@ export async function stop(_before: FormState, form: FormData): Promise<FormStat
   return runForm(form, messageRef, {
     command: (actor, { id, eventId }) => cancelScheduledMessage(actor, id, eventId),
     done: ({ id, eventId }) => redirectToMessage(eventId, id, 'message-stopped'),
+  })
+}
+
+/** Drops the emails of a sent message that still wait. */
+export async function stopWaiting(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, messageRef, {
+    command: (actor, { id, eventId }) => stopWaitingMessage(actor, id, eventId),
+    done: ({ id, eventId }) => redirectToMessage(eventId, id, 'waiting-stopped'),
   })
 }
 

@@ -5,6 +5,7 @@ import { Button } from '#components/ui/button.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { ImportOptions } from '#domains/import/schema'
 import { formatAddedCounts, type Progress, type Report } from '#domains/import/view'
+import type { ListBacklog } from '#domains/mail/rules-daily-limit'
 import type { Failure } from '#lib/result'
 import { t, tIn } from '#lib/translation/t'
 import { DayChoiceFields, FileSetFields, isSetOf } from './file-set-fields.tsx'
@@ -34,13 +35,16 @@ type ShownReport = { upload: Upload; report: Report; asked: Report['questions'];
 type Props = {
   eventId: string | undefined
   separateSeats: boolean
+  /** With `rsvpsCloseAt`, it tells how long asking people by email will take. */
+  backlog: ListBacklog | null
+  rsvpsCloseAt: Date | null
   /** The site's time zone, suggested for times that have none. */
   timeZone: string
   zones: string[]
 }
 
 /** The form to import files. Imported people become guests of `eventId`, or subscribers if there is no event. */
-export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): ReactNode {
+export function ImportForm({ eventId, separateSeats, backlog, rsvpsCloseAt, timeZone, zones }: Props): ReactNode {
   const [options, setOptions] = useState<ImportOptions>({ eventId })
   const [shown, setShown] = useState<ShownReport | null>(null)
   const [failure, setFailure] = useState<Failure | null>(null)
@@ -114,7 +118,14 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
             {previewHeadingOf(report)}
           </h2>
           {isPeople ? (
-            <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />
+            <PeoplePreview
+              {...fields}
+              errors={failure?.fields}
+              separateSeats={separateSeats}
+              backlog={backlog}
+              rsvpsCloseAt={rsvpsCloseAt}
+              onText={updateOptions}
+            />
           ) : (
             <>
               <FileSetFields {...fields} />

@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
+import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#domains/import/schema'
 import type { Report } from '#domains/import/view'
+import { forecastSending, type ListBacklog } from '#domains/mail/rules-daily-limit'
 import { t } from '#lib/translation/t'
 import { ColumnMappingFields, PeopleByImportResult } from './column-mapping-and-results.tsx'
 import { ConsentFields } from './email-consent-fields.tsx'
@@ -13,12 +15,23 @@ type Props = {
   options: ImportOptions
   errors: Record<string, string[]> | undefined
   separateSeats: boolean
+  backlog: ListBacklog | null
+  rsvpsCloseAt: Date | null
   onChange: (part: ImportOptions) => void
   onText: (part: ImportOptions) => void
 }
 
 /** Both `onChange` and `onText` update the options, but only `onChange` requests a new preview. */
-export function PeoplePreview({ report, options, errors, separateSeats, onChange, onText }: Props): ReactNode {
+export function PeoplePreview({
+  report,
+  options,
+  errors,
+  separateSeats,
+  backlog,
+  rsvpsCloseAt,
+  onChange,
+  onText,
+}: Props): ReactNode {
   const canAsk = report.statusColumns.some(({ values }) => values.some(({ means }) => means === 'unconfirmed'))
   return (
     <>
@@ -52,6 +65,9 @@ export function PeoplePreview({ report, options, errors, separateSeats, onChange
           onConsent={(consent) => onChange({ consent })}
           onText={onText}
         />
+      ) : null}
+      {options.consent === 'ask' ? (
+        <SendingForecastNotice forecast={forecastSending(backlog, { count: report.counts.new, rsvpsCloseAt })} />
       ) : null}
       {report.counts.new + report.undecided === 0 ? <Notice title={t('There’s no one new in this list.')} /> : null}
     </>

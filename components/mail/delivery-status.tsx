@@ -3,6 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MailDelivery } from '#domains/mail/queries'
+import { waitingForLimitText } from '#domains/mail/rules-daily-limit'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
@@ -19,6 +20,9 @@ const statusNotices = perLanguage(
 )
 
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
+  if (mail.isHeld)
+    return <Notice title={mail.status === 'dropped' ? t('It was stopped while it waited.') : waitingForLimitText(1)} />
+
   const { tone, title } = statusNotices()[mail.status === 'sent' && mailbox ? 'local' : mail.status]
   return (
     <Notice tone={tone} title={title}>

@@ -55,6 +55,7 @@ const actionLabels = perLanguage(
     'offer-noted': tIn('audit log', 'added a note to an offer'),
     'offer-note-deleted': tIn('audit log', 'deleted a note on an offer'),
     'mail-sent-again': tIn('audit log', 'resent a failed email'),
+    'mail-limit-saved': tIn('audit log', 'changed the number of emails a day'),
     'mails-tried': tIn('audit log', 'tried the waiting emails again'),
     'mails-sent-again': tIn('audit log', 'resent all failed emails'),
     'address-allowed': tIn('audit log', 'allowed emails to an address again'),

@@ -17,6 +17,7 @@ const successMessages = perLanguage(() => ({
   'message-sent': t('Your message is on its way.'),
   'message-scheduled': t('Scheduled. You can change or stop it until then.'),
   'message-stopped': t('Stopped. It’s a draft again.'),
+  'waiting-stopped': t('Stopped. The waiting emails won’t go out.'),
   'message-taken-off': t('Guests no longer see this message on their RSVP page.'),
   cancelled: t('Canceled.'),
   'cancelled-stopped': t('Canceled. Your scheduled messages are drafts again.'),

@@ -54,6 +54,7 @@ export type AuditActions = {
   'offer-noted': { subject: 'offer' }
   'offer-matched': { subject: 'offer' }
   'offer-note-deleted': { subject: 'offer' }
+  'mail-limit-saved': { subject: 'mail' }
   'mails-tried': { subject: 'mail' }
   'mails-sent-again': { subject: 'mail' }
   'mail-sent-again': { subject: 'mail'; detail: { kind: string } }

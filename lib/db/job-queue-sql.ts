@@ -48,6 +48,21 @@ export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
           FOR UPDATE SKIP LOCKED)`
 }
 
+/** Gives a running job one more attempt, unless it is too old. Returns whether it did. */
+export async function addAttemptToJob(tx: Tx, key: string, { maxAgeMs }: { maxAgeMs: number }): Promise<boolean> {
+  const count = await tx.$executeRaw`
+    UPDATE graphile_worker._private_jobs SET max_attempts = attempts + 1
+     WHERE key = ${key} AND created_at > now() - make_interval(secs => ${maxAgeMs / 1000})`
+  return count > 0
+}
+
+/** Deletes the jobs with these keys, unless they are running. Returns their payloads. */
+export async function deleteUnlockedJobs<Payload>(tx: Tx, keys: readonly string[]): Promise<Payload[]> {
+  const rows = await tx.$queryRaw<{ payload: Payload }[]>`
+    DELETE FROM graphile_worker._private_jobs WHERE key = ANY(${keys}::text[]) AND locked_at IS NULL RETURNING payload`
+  return rows.map(({ payload }) => payload)
+}
+
 export async function deleteJobsOfTasks(tx: Tx, tasks: string[]): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM graphile_worker._private_jobs

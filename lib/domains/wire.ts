@@ -26,6 +26,7 @@ import { fillFreeSeatsFromWaitlist } from '#domains/events/seats-and-waitlist/co
 import { postPendingRsvpTopics } from '#domains/events/seats-and-waitlist/pending-topics'
 import { createMissingEventsOfAllSeries } from '#domains/events/series/commands-create-events'
 import { alertMails } from '#domains/health/alert-organizers'
+import { releaseHeldMails } from '#domains/mail/daily-limit'
 import { testMails } from '#domains/mail/mail-test-message'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { sendQueuedMail } from '#domains/mail/send'
@@ -84,6 +85,7 @@ export const mailTemplates: MailTemplates = {
 /** The function for each job task. This is the only place that connects domain code to the job queue. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
+  'release-mails': () => releaseHeldMails(),
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'close-boards-left-open': () => closeBoardsLeftOpen(),

@@ -26,6 +26,7 @@ const schedule = [
   { task: 'clean-up', match: '17 * * * *' },
   { task: 'extend-series', match: '7 * * * *' },
   { task: 'remind-guests', match: '*/5 * * * *' },
+  { task: 'release-mails', match: '*/5 * * * *' },
   { task: 'close-boards-left-open', match: '*/5 * * * *' },
   // When the clock jumps ahead, a job is added for each skipped time. With a key, each replaces the one before.
 ].map((item) => ({ ...item, options: { jobKey: `schedule:${item.task}` } }))

@@ -4,6 +4,8 @@ import { makeRetriesDue } from '#lib/db/job-queue-sql'
 /** The tasks and their payloads. lib/domains/wire.ts registers the function for each. */
 export type Tasks = {
   'send-mail': { mailId: string }
+  /** Queues the held emails for which the daily limit has room. */
+  'release-mails': Record<string, never>
   'board-closed': { boardId: string }
   /** Queued when a closed board has changed or was reopened. */
   'board-changed': { boardId: string }

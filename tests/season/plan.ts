@@ -226,6 +226,7 @@ const laterGuest = inOrder(
   messages.writeToSeated,
   guests.giveUpSeat,
   messages.takeOff,
+  messages.writeOnSmallPlan,
   messages.writeToSeated,
   maybe(organizer.move),
 )

@@ -1,11 +1,14 @@
-import { saveOrSendMessage, takeMessageOffRsvpPage } from '#domains/events/messages/commands'
+import fc from 'fast-check'
+import { saveOrSendMessage, stopWaitingMessage, takeMessageOffRsvpPage } from '#domains/events/messages/commands'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
 import { messageBody } from '#domains/events/messages/schema'
+import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
 import { isOver, labelOf, type StoredEvent } from '#tests/season/world'
+import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** How many of the event's RSVP pages show this message. */
 async function countReaders(event: StoredEvent, messageId: string): Promise<number> {
@@ -47,3 +50,33 @@ export const takeOff = userStep('A message is taken off the RSVP page', ['organi
   if ((await countReaders(event, message.id)) > 0) throw new Breach('Messages: one can be taken off', labelOf(event))
   return done
 })
+
+/** Ends without a limit, since the other steps expect each email as soon as the worker runs. */
+export const writeOnSmallPlan = userStep(
+  'A message about EVENT waits for the daily limit, which is then lifted',
+  ['organizer'],
+  { stops: fc.boolean() },
+  async ({ world: { organizer, workerRuns }, event }, { stops }) => {
+    if (!workerRuns) return null
+
+    const message = { id: newId(), eventId: event.id, subject: 'Mugs', markdown: 'Bring one.', intent: 'send' }
+    const mails = () => db().outgoingMail.findMany({ where: { payload: { path: ['messageId'], equals: message.id } } })
+
+    await setEmailsPerDay(organizer, 2)
+    const sent = await saveOrSendMessage(organizer, messageBody.parse({ ...message, subscribers: true }))
+    await runDueJobs()
+
+    const held = (await mails()).filter(({ isHeld }) => isHeld).map(({ recipient }) => recipient)
+    const where = { eventId: event.id, status: { not: 'cancelled' as const }, person: { email: { in: held } } }
+    if ((await db().rsvp.count({ where })) > 0) throw new Breach('Daily limit: guests never wait', labelOf(event))
+
+    if (stops) await stopWaitingMessage(organizer, message.id, event.id)
+    await setEmailsPerDay(organizer, 'no-limit')
+    await runDueJobs()
+
+    const tried = (await mails()).filter(({ recipient, attempts }) => held.includes(recipient) && attempts > 0)
+    if (tried.length !== (stops ? 0 : held.length))
+      throw new Breach('Daily limit: what waited goes out, unless it was stopped', labelOf(event))
+    return sent
+  },
+)

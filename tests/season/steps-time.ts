@@ -14,6 +14,7 @@ async function catchUp(world: World): Promise<void> {
   await workers['extend-series']({}, attempt)
   await settle(world)
   await workers['remind-guests']({}, attempt)
+  await workers['release-mails']({}, attempt)
   await workers['close-boards-left-open']({}, attempt)
   await workers['clean-up']({}, attempt)
   world.remindedAt = world.time

@@ -6,7 +6,9 @@ import { ImportForm } from '#components/import/import-form.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { upcomingRsvpCloseOf } from '#domains/events/invitations/rules'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
+import { getListBacklog } from '#domains/mail/daily-limit'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { isOrganizer } from '#lib/auth/actor'
@@ -44,6 +46,8 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
         key={event?.id}
         eventId={event?.id}
         separateSeats={event?.separateSeats ?? false}
+        backlog={await getListBacklog()}
+        rsvpsCloseAt={event && upcomingRsvpCloseOf(event, new Date())}
         timeZone={timeZone}
         zones={[...new Set([timeZone, ...zoneOptions().map(({ value }) => value)])]}
       />

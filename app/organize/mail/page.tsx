@@ -1,9 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { saveLimit } from '#app/organize/mail-limit-actions'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { DailyLimitSection } from '#components/mail/daily-limit-section.tsx'
 import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
 import { InboundMailStatus } from '#components/mail/inbound-mail-status.tsx'
 import { MailCountsTable } from '#components/mail/mail-counts.tsx'
@@ -16,6 +18,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getRegularsSkipDayReminder, getReminders, getRemindersNeedSeatLimit } from '#domains/events/reminders/queries'
 import { getInboundStatus } from '#domains/mail/bounces-and-inbound-webhook'
+import { getDailyLimit } from '#domains/mail/daily-limit'
 import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#domains/mail/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { paths } from '#lib/paths'
@@ -36,7 +39,11 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   ])
   if (!mails.ok) return refusedPage(mails.failure)
   if (!counts.ok) return refusedPage(counts.failure)
-  const [suppressed, inbound] = await Promise.all([getSuppressedAddresses(actor), getInboundStatus(actor)])
+  const [suppressed, inbound, limit] = await Promise.all([
+    getSuppressedAddresses(actor),
+    getInboundStatus(actor),
+    getDailyLimit(actor),
+  ])
   const [{ reminders }, needsSeatLimit, regularsSkipDay] = await Promise.all([
     getReminders(actor, null),
     getRemindersNeedSeatLimit(actor),
@@ -58,6 +65,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
           <SuppressedAddressList addresses={suppressed} zone={zone} allow={allow} />
         </Section>
       ) : null}
+      {limit ? <DailyLimitSection limit={limit} action={saveLimit} /> : null}
       <Section title={t('Do our emails arrive?')}>
         <SingleButtonForm action={tryOut} fields={{}} className="grid max-w-[40rem] justify-items-start gap-4">
           <p>

@@ -1,12 +1,14 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import type { SendingForecast } from '#domains/mail/rules-daily-limit'
 import { t } from '#lib/translation/t'
 
 const scope = 'invitation'
@@ -16,13 +18,14 @@ type Props = {
   who: string
   values: FormValues
   recipients: number
+  forecast: SendingForecast | null
   /** Whether the invitation was already sent, so that only newer subscribers get it now. */
   late: boolean
   action: FormAction
 }
 
 /** Sends the invitation to subscribers, now or later, with a note. */
-export function InviteSubscribersCard({ who, values, recipients, late, action }: Props): ReactNode {
+export function InviteSubscribersCard({ who, values, recipients, forecast, late, action }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
@@ -42,6 +45,7 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
         rows={3}
         optional
       />
+      <SendingForecastNotice forecast={forecast} />
       <div className="flex flex-wrap gap-3">
         {/* This button comes first, so that pressing Enter in a field saves instead of sending. */}
         <SubmitButton name="intent" value="save" variant="secondary">

@@ -2,12 +2,14 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { MessageView } from '#domains/events/messages/queries'
+import { forecastSentencesOf, waitingForLimitText } from '#domains/mail/rules-daily-limit'
 import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { LinkedInPost } from './linkedin-post.tsx'
@@ -26,11 +28,22 @@ type Props = {
   withWaitlist?: boolean
   write: FormAction
   stop: FormAction
+  stopWaiting: FormAction
 }
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
-export function MessageEditor({ id, message, who, later, membersOnly, withWaitlist, write, stop }: Props): ReactNode {
-  const { event, timeZone, state, saved, outcome, post } = message
+export function MessageEditor({
+  id,
+  message,
+  who,
+  later,
+  membersOnly,
+  withWaitlist,
+  write,
+  stop,
+  stopWaiting,
+}: Props): ReactNode {
+  const { event, timeZone, state, saved, forecast, waiting, outcome, post } = message
   const ids = { id, eventId: event?.id ?? '' }
   return (
     <>
@@ -44,7 +57,22 @@ export function MessageEditor({ id, message, who, later, membersOnly, withWaitli
                 zone: zoneName(timeZone),
               })}
             </p>
+            {forecast ? <p>{forecastSentencesOf(forecast).join(' ')}</p> : null}
             <SubmitButton variant="secondary">{t('Change or stop it')}</SubmitButton>
+          </SingleButtonForm>
+        </Notice>
+      ) : null}
+      {waiting > 0 ? (
+        <Notice title={waitingForLimitText(waiting)} className="mb-12">
+          <SingleButtonForm action={stopWaiting} fields={ids} className="mt-2 grid justify-items-start gap-3">
+            <ConfirmButton
+              question={t('Stop sending this message?')}
+              text={t('Those who are still waiting won’t get it. You can’t undo this.')}
+              yes={t('Stop sending')}
+              variant="secondary"
+            >
+              {t('Stop sending')}
+            </ConfirmButton>
           </SingleButtonForm>
         </Notice>
       ) : null}
@@ -71,6 +99,7 @@ export function MessageEditor({ id, message, who, later, membersOnly, withWaitli
             }}
             zone={zoneName(timeZone)}
             recipients={saved?.recipients ?? 0}
+            forecast={forecast}
             counts={message.counts}
             tags={message.tags}
             isNew={!saved}

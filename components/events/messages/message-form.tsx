@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
@@ -8,6 +9,7 @@ import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#domains/events/messages/rules'
+import type { SendingForecast } from '#domains/mail/rules-daily-limit'
 import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import { audienceLabels } from './message-labels.ts'
@@ -28,6 +30,7 @@ type Props = {
   zone: string
   /** How many people would get the message as it is saved. */
   recipients: number
+  forecast: SendingForecast | null
 }
 
 /** The form for writing a message. It keeps its values after an error, and a draft in this tab until it is saved. */
@@ -41,6 +44,7 @@ export function MessageForm({
   hasPools,
   zone,
   recipients,
+  forecast,
 }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
@@ -131,6 +135,7 @@ export function MessageForm({
           <TextInput {...field('time')} type="time" label={t('Time')} optional hint={zone} />
         </div>
       </fieldset>
+      <SendingForecastNotice forecast={forecast} />
       <div className="flex flex-wrap gap-3">
         <SubmitButton name="intent" value="save" variant={recipients > 0 ? 'secondary' : 'primary'}>
           {t('Save and preview')}

@@ -40,6 +40,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
     t('Check {count, plural, one {# failed email} other {# failed emails}}', { count }),
     paths.organizeMail(),
   ],
+  'emails-per-day': () => [t('Say how many emails a day your plan allows'), paths.organizeMailLimit()],
 }
 
 type Props = {

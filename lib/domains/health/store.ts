@@ -39,12 +39,12 @@ export function readQueueStats(): Promise<QueueRow[]> {
 export function readMailFailureGroups(): Promise<MailFailureGroup[]> {
   return db().$queryRaw<MailFailureGroup[]>`
     WITH sent AS (SELECT max("sentAt") AS at FROM "OutgoingMail")
-    SELECT min("lastError") AS "reason", count(*)::int AS "count", min("createdAt") AS "since",
+    SELECT min("lastError") AS "reason", count(*)::int AS "count", min(queued.at) AS "since",
            "errorCause" AS "cause", "errorSetting" AS "setting", "errorCommand" AS "command",
            min("errorResponse") AS "response",
-           count(DISTINCT "recipient") FILTER (WHERE "createdAt" > coalesce((SELECT at FROM sent), '-infinity'))::int AS "recipients",
+           count(DISTINCT "recipient") FILTER (WHERE queued.at > coalesce((SELECT at FROM sent), '-infinity'))::int AS "recipients",
            (SELECT at FROM sent) AS "lastSentAt"
-      FROM "OutgoingMail"
+      FROM "OutgoingMail", LATERAL (SELECT coalesce("releasedAt", "createdAt") AS at) queued
      WHERE "id" = ANY(ARRAY(${Prisma.raw(attemptedMailIdsSql)}))
        AND "lastError" IS NOT NULL AND num_nonnulls("sentAt", "failedAt", "droppedAt") = 0
      GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")

@@ -1,11 +1,12 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, transaction } from '#lib/db/client'
-import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
+import { enqueueJob, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { hourSeconds } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
-import { enqueueMail } from './outbox.ts'
+import { applyLimitToQueuedMails } from './daily-limit.ts'
+import { enqueueMail, enqueueSendJobs } from './outbox.ts'
 import { checkMayResend, noSuchMail } from './rules.ts'
 import * as store from './store.ts'
 import { unsuppressAddress } from './store-suppressed-addresses.ts'
@@ -30,13 +31,14 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
   })
 }
 
-/** Sends all failed emails again as `resendMail` does, except to addresses that bounced. It is safe to call twice. */
+/** Sends all failed emails again as `resendMail` does, except to addresses that don't work. It is safe to call twice. */
 export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
     const ids = await store.resetFailedMailsForResend(tx)
-    const jobs = ids.map((mailId) => ({ payload: { mailId }, key: `mail:${mailId}` }))
-    await enqueueJobs(tx, 'send-mail', jobs, { bulk: true })
+    await enqueueSendJobs(tx, ids, { bulk: true })
+    await applyLimitToQueuedMails(tx)
+
     if (ids.length > 0) await recordAuditEntry(tx, actor, { act: 'mails-sent-again', subject: 'mail' })
     return ok(null)
   })

@@ -1,3 +1,4 @@
+import { getEmailsPerDay } from '#domains/site/emails-per-day'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
@@ -61,10 +62,34 @@ export async function enqueueMails(
 ): Promise<void> {
   if (mails.length === 0) return
 
-  const rows = mails.map(({ kind, to, payload }) => ({ id: newId(), kind, recipient: to, payload }))
+  await enqueueSendJobs(tx, await saveMails(tx, mails), options)
+}
+
+/** Queues emails to the list, such as invitations, which wait for the daily limit if there is one. */
+export async function enqueueListMails(tx: Tx, mails: readonly UnlimitedMail[]): Promise<void> {
+  if (mails.length === 0) return
+
+  const isHeld = (await getEmailsPerDay(tx)) !== null
+  const ids = await saveMails(tx, mails, { isToList: true, isHeld })
+
+  if (isHeld) await enqueueJob(tx, 'release-mails', {})
+  else await enqueueSendJobs(tx, ids, { bulk: true })
+}
+
+async function saveMails(
+  tx: Tx,
+  mails: readonly UnlimitedMail[],
+  flags?: { isToList: boolean; isHeld: boolean },
+): Promise<string[]> {
+  const rows = mails.map(({ kind, to, payload }) => ({ id: newId(), kind, recipient: to, payload, ...flags }))
   await tx.outgoingMail.createMany({ data: rows })
 
-  const jobs = rows.map(({ id }) => ({ payload: { mailId: id }, key: `mail:${id}` }))
+  return rows.map(({ id }) => id)
+}
+
+/** Enqueues the jobs that send these saved emails. */
+export async function enqueueSendJobs(tx: Tx, ids: readonly string[], options: { bulk?: boolean }): Promise<void> {
+  const jobs = ids.map((id) => ({ payload: { mailId: id }, key: `mail:${id}` }))
   await enqueueJobs(tx, 'send-mail', jobs, options)
 }
 

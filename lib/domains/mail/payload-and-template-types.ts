@@ -162,4 +162,6 @@ export type RenderedMail = {
 }
 
 /** Renders an email of each kind when it is sent. Returns null if it is out of date, so that it is not sent. */
-export type MailTemplates = { [K in MailKind]: (payload: MailPayloads[K], to: string) => Promise<RenderedMail | null> }
+export type MailTemplates = {
+  [K in MailKind]: (payload: MailPayloads[K], to: string, queuedAt?: Date) => Promise<RenderedMail | null>
+}

@@ -69,6 +69,8 @@ export type MailDelivery = {
   kind: string
   recipient: string
   status: DeliveryStatus
+  /** Whether it waits for the daily limit, or was stopped while it did. */
+  isHeld: boolean
   attempts: number
   at: Date
   /** The mail server’s response when it accepted the email. */
@@ -81,10 +83,10 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const mail = isId(id) ? await findMail(id) : null
   if (!mail) return noSuchMail()
-  const { kind, recipient, attempts, response, createdAt, sentAt, failedAt, droppedAt } = mail
+  const { kind, recipient, isHeld, attempts, response, createdAt, sentAt, failedAt, droppedAt } = mail
   const lastError = mail.lastError && translateMailError(mail.lastError, mail)
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt
-  return ok({ id, kind, recipient, status: deliveryStatusOf(mail), attempts, at, response, lastError })
+  return ok({ id, kind, recipient, status: deliveryStatusOf(mail), isHeld, attempts, at, response, lastError })
 }
 
 /** The sender’s address, the mail server (null in local mode), and the DNS records that delivery depends on. */

@@ -119,6 +119,8 @@ function signInCauseOf({ code, responseCode, response, isPermanent }: Refusal): 
   if (code === 'ENOAUTH') return 'login'
   if ((responseCode === 530 || responseCode === 538) && /TLS|encrypt/i.test(response)) return 'encryption'
   if (noPasswords.test(response)) return 'no-passwords'
+  // SendGrid refuses the sign-in itself when the plan is used up.
+  if (/credits exceeded/i.test(response)) return 'quota'
   if (code === 'EAUTH') return isPermanent ? 'password' : 'busy'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   return null

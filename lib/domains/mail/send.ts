@@ -1,11 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { mayJoin } from '#domains/people/person/membership'
 import { db, transaction } from '#lib/db/client'
+import { addAttemptToJob } from '#lib/db/job-queue-sql'
 import { retryDuringOutage } from '#lib/db/outage'
 import { env } from '#lib/env'
-import { retryJobsNow } from '#lib/jobs/queue'
+import { enqueueJob, retryJobsNow } from '#lib/jobs/queue'
 import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
+import { dayMs } from '#lib/time/lengths'
 import { inLanguage } from '#lib/translation/catalogs'
 import type { MailKind, MailTemplates, RenderedMail } from './payload-and-template-types.ts'
 import { sampleGuestDomain } from './rules.ts'
@@ -14,25 +16,33 @@ import {
   type DeliveryError,
   failureSentences,
   isPermanentFailure,
+  type MailFailure,
   type MailSetting,
   toMailFailure,
 } from './rules-delivery-failures.ts'
 import { hasMailTrait } from './rules-kind-traits.ts'
-import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
+import { beginDeliveryAttempt, deleteMail, type MailToSend, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'
+
+/** A provider's daily quota can outlast the usual retries. */
+const quotaRetryMs = 2 * dayMs
 
 /**
  * The job `send-mail`: renders an email from current data and sends it, unless it was sent or dropped before. A temporary
  * failure throws, so that the job is retried. After the last attempt, the email appears in the organizers’ list.
  */
-export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
+export async function sendQueuedMail(templates: MailTemplates, mailId: string, attempt: Attempt): Promise<void> {
   // Record the attempt first: a read-only database throws here, before we send an email that retries would repeat.
   const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return recordFinalMailStatus(mail, { dropped: true })
 
-  const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>
+  const render = templates[mail.kind as MailKind] as (
+    payload: unknown,
+    to: string,
+    queuedAt: Date,
+  ) => Promise<RenderedMail | null>
   let response: string | null
   let setting: MailSetting = 'MAIL_URL'
   try {
@@ -44,7 +54,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
       })
 
     const mayGetIt = hasMailTrait(mail.kind, 'also-to-strangers') || (await mayJoin(db(), mail.recipient))
-    const rendered = mayGetIt ? await render(mail.payload, mail.recipient) : null
+    const rendered = mayGetIt ? await render(mail.payload, mail.recipient, mail.createdAt) : null
     if (!rendered) return await recordFinalMailStatus(mail, { dropped: true })
 
     const outgoing = { ...rendered, isToImportedList: hasMailTrait(mail.kind, 'to-imported-list') }
@@ -53,7 +63,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     response = await deliverMail(mailId, mail.recipient, outgoing)
   } catch (error) {
     const failure = inLanguage('en-US', () => toMailFailure(error, setting))
-    const final = last || isPermanentFailure(error as DeliveryError)
+    const final = isPermanentFailure(error as DeliveryError) || !(await secureNextAttempt(mailId, failure, attempt))
     if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
@@ -73,6 +83,13 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
+/** Returns whether the job will run again. After a refusal for the quota, it adds an attempt if none is left. */
+async function secureNextAttempt(mailId: string, { errorCause }: MailFailure, { last }: Attempt): Promise<boolean> {
+  if (!last) return true
+
+  return errorCause === 'quota' && addAttemptToJob(db(), `mail:${mailId}`, { maxAgeMs: quotaRetryMs })
+}
+
 /** Retries all waiting emails now, because the cause of their failure may be fixed. Never rejects. */
 export async function retryWaitingMails(): Promise<void> {
   await retryJobsNow(db(), 'send-mail').catch((err: unknown) =>
@@ -87,9 +104,12 @@ async function waitForSendSlot(): Promise<void> {
 }
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
-function recordFinalMailStatus(
-  { id, kind }: { id: string; kind: string },
+async function recordFinalMailStatus(
+  { id, kind, releasedAt }: MailToSend,
   end: Parameters<typeof recordAttemptResult>[1],
 ): Promise<void> {
-  return hasMailTrait(kind, 'after-deletion') ? deleteMail(id) : recordAttemptResult(id, end)
+  await (hasMailTrait(kind, 'after-deletion') ? deleteMail(id) : recordAttemptResult(id, end))
+
+  // It used none of the daily limit, so the next held email can go instead.
+  if (releasedAt && !('sent' in end)) await enqueueJob(db(), 'release-mails', {}, { key: 'release-mails' })
 }

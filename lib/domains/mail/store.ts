@@ -17,7 +17,9 @@ export async function findMail(id: string): Promise<OutgoingMail | null> {
 }
 
 /** An email to send. `suppressed` is the reason why its address is blocked, or null. */
-export type MailToSend = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload'> & { suppressed: string | null }
+export type MailToSend = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload' | 'createdAt' | 'releasedAt'> & {
+  suppressed: string | null
+}
 
 /**
  * Counts a delivery attempt and returns the email; null if it was sent, dropped or deleted. Throws if the database is
@@ -27,7 +29,7 @@ export async function beginDeliveryAttempt(id: string): Promise<MailToSend | nul
   const rows = await db().$queryRaw<MailToSend[]>`
     UPDATE "OutgoingMail" m SET "attempts" = "attempts" + 1
      WHERE "id" = ${id}::uuid AND "sentAt" IS NULL AND "droppedAt" IS NULL
-     RETURNING "id", "kind", "recipient", "payload",
+     RETURNING "id", "kind", "recipient", "payload", "createdAt", "releasedAt",
        (SELECT s."reason" FROM "SuppressedAddress" s WHERE s."email" = m."recipient") AS "suppressed"`
   return rows[0] ?? null
 }
@@ -43,10 +45,14 @@ export async function clearMailFailure(tx: Tx, id: string): Promise<void> {
   await tx.outgoingMail.update({ where: { id }, data: { ...noFailure, failedAt: null } })
 }
 
-/** The SQL condition for failed emails that can be resent. Excludes sign-in emails and suppressed addresses. */
+/** SQL: whether a failed email was requested for an address that doesn't exist. Anyone can type one into a form. */
+export const isToMadeUpAddressSql = Prisma.sql`("kind" = ANY(${mailKindsWith('requested')}::text[])
+  AND ("errorCause" IS NOT DISTINCT FROM 'dead-address' OR "recipient" IN (SELECT "email" FROM "SuppressedAddress")))`
+
+/** The SQL condition for failed emails that can be resent. Excludes sign-in emails and addresses that don't work. */
 const resendable = () => Prisma.sql`
   "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${mailKindsWith('never-resent')}::text[])
-  AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
+  AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress") AND NOT ${isToMadeUpAddressSql}`
 
 export async function countResendableMails(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
@@ -83,7 +89,7 @@ export async function recordAttemptResult(
   const now = new Date()
   const data =
     'sent' in end
-      ? { ...noFailure, sentAt: now, failedAt: null, response: end.response }
+      ? { ...noFailure, sentAt: now, failedAt: null, droppedAt: null, response: end.response }
       : 'dropped' in end
         ? { droppedAt: now }
         : {

@@ -6,13 +6,15 @@ import { hasModeratorOfferSql, missingModeratorsSql } from '#domains/events/role
 import { reminderTime } from '#domains/events/rules-reminders'
 import { publishedEvents } from '#domains/events/rules-status'
 import { rsvpAwaitsApprovalSql } from '#domains/events/store-guest-state-sql'
+import { getShouldAskForLimit } from '#domains/mail/daily-limit'
+import { isToMadeUpAddressSql } from '#domains/mail/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { hourMs } from '#lib/time/lengths'
 
-/** An item on the organizers' to-do list. The last three kinds are about no event. */
+/** An item on the organizers' to-do list. The last four kinds are about no event. */
 export type ToDo = {
   kind:
     | 'approve'
@@ -27,6 +29,7 @@ export type ToDo = {
     | 'offers'
     | 'reports'
     | 'failed-mails'
+    | 'emails-per-day'
   eventId: string | null
   title: string | null
   count: number
@@ -39,6 +42,8 @@ export type ToDo = {
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
+
+  const asksForLimit = await getShouldAskForLimit(actor)
   return db().$queryRaw<ToDo[]>`
     ${prepared} WITH next AS (
       SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "startsAt", "seriesId", "inviteDays", "inviteHeld",
@@ -50,7 +55,9 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
        WHERE ${rsvpAwaitsApprovalSql} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
-      UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail" WHERE "failedAt" > now() - interval '7 days'
+      UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail"
+       WHERE "failedAt" > now() - interval '7 days' AND NOT ${isToMadeUpAddressSql}
+      UNION ALL SELECT 3, 'emails-per-day', NULL, NULL, NULL, 1 WHERE ${asksForLimit}::boolean
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
        WHERE event_is_published(e) AND e."overAt" BETWEEN now() - interval '30 days' AND now()

@@ -20,6 +20,11 @@ export type RetentionRule = {
 
 const year = 365 * daySeconds
 
+/** An import's request is kept while its email waits. Sending that email renews `createdAt`. */
+const sinceEmailOf = (table: string) => `CASE WHEN NOT EXISTS (
+  SELECT FROM "OutgoingMail" m WHERE m."recipient" = "${table}"."email" AND m."payload"->>'requestId' = "${table}"."id"::text
+     AND (m."isHeld" OR m."releasedAt" IS NOT NULL) AND num_nonnulls(m."sentAt", m."failedAt", m."droppedAt") = 0) THEN "createdAt" END`
+
 /** All retention periods, the shortest first. */
 export const retentionRules: readonly RetentionRule[] = [
   {
@@ -47,7 +52,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater('so the link in your email works'),
     seconds: 7 * daySeconds,
     table: 'RsvpRequest',
-    since: '"createdAt"',
+    since: sinceEmailOf('RsvpRequest'),
     only: '"confirmedAt" IS NULL',
   },
   {
@@ -133,7 +138,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater('so an organizer can help when an email doesn’t arrive'),
     seconds: 30 * daySeconds,
     table: 'OutgoingMail',
-    since: '"createdAt"',
+    since: 'CASE WHEN "isHeld" THEN "droppedAt" ELSE coalesce("releasedAt", "createdAt") END',
   },
   {
     what: tLater(
@@ -161,7 +166,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater('so the link in your email works, and you aren’t asked twice'),
     seconds: importRequestDays * daySeconds,
     table: 'SubscriptionRequest',
-    since: '"createdAt"',
+    since: sinceEmailOf('SubscriptionRequest'),
     only: '"importedFrom" IS NOT NULL',
   },
   {

@@ -21,7 +21,7 @@ const onlyInBackups = words(`
 
 /** Columns that an export leaves out, or holds in another form. */
 const otherColumns: Record<string, string> = {
-  Site: 'id stage logoType logoVersion updatedAt',
+  Site: 'id stage logoType logoVersion updatedAt emailsPerDay',
   Person: 'id calendarGeneration',
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',

@@ -1,10 +1,16 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
-import { retryMailsAsOrganizer, sendTestMail } from '#domains/mail/commands'
-import { enqueueMail } from '#domains/mail/outbox'
+import { resendFailedMails, retryMailsAsOrganizer, sendTestMail } from '#domains/mail/commands'
+import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
+import { enqueueListMails, enqueueMail } from '#domains/mail/outbox'
+import { closeTransport } from '#domains/mail/transport'
+import { getToDos } from '#domains/organize/organizer-to-dos'
+import { createSite } from '#domains/site/store'
 import { startJobWorker } from '#lib/cli/serve/serve'
 import { db, transaction } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
+import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
+import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
 import { allowLog } from '#tests/support/runner/strict-log'
@@ -20,6 +26,7 @@ beforeEach(async () => {
 })
 
 afterEach(async () => {
+  closeTransport()
   setEnv(local)
   await smtp.close()
 })
@@ -103,4 +110,54 @@ it('tries after a test email, but only if the server accepted it', async () => {
   valued(await sendTestMail(olga))
   await expect.poll(mailJobs).toEqual([])
   expect(recipients()).toEqual(['olga', 'ana'])
+})
+
+it('tries for two days if the provider refuses for its quota', async () => {
+  smtp.replies.message = '550 You have reached your daily email sending quota.'
+  const retryAfter = (hours: number) => db().$executeRaw`
+    UPDATE graphile_worker._private_jobs SET run_at = now(), created_at = now() - make_interval(hours => ${hours})`
+  await aMail('Ana', 11)
+
+  await retryAfter(47)
+  await aWorker()
+  await expect.poll(mailJobs).toEqual([{ attempts: 12, later: true }])
+  expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: null, errorCause: 'quota' })
+
+  await retryAfter(49)
+  await expect.poll(mailJobs).toEqual([])
+  expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: expect.any(Date), attempts: 2 })
+})
+
+it('holds the list’s queued emails when a limit is set after they were refused', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
+  const mail = { kind: 'role-changed', to: (await aMember('Ana')).email, payload: { role: 'member' } } as const
+  await enqueueListMails(db(), [mail, mail, mail])
+  await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 5, run_at = now() + interval '1 hour'`
+
+  valued(await setEmailsPerDay(olga, 2))
+  await runDueJobs()
+
+  expect(await getDailyLimit(olga)).toMatchObject({ sent: 1, held: 2 })
+  expect(await mailJobs()).toEqual([])
+})
+
+it('neither lists nor resends a request for an address that doesn’t exist, but sends a new one', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const request = async () => {
+    const { id, email } = await db().subscriptionRequest.create({
+      data: { id: newId(), email: 'nobody@example.org', source: 'home' },
+    })
+    await transaction((tx) => enqueueMail(tx, { kind: 'subscribe-request', to: email, payload: { requestId: id } }))
+    await runDueJobs()
+  }
+  smtp.replies.recipient = '550 5.1.1 No such user'
+
+  await request()
+  valued(await resendFailedMails(olga))
+  expect([await getToDos(olga), await mailJobs()]).toEqual([[], []])
+
+  smtp.replies.recipient = '250 known'
+  await request()
+  expect(recipients()).toEqual(['nobody'])
 })

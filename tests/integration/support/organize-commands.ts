@@ -16,6 +16,7 @@ import {
   cancelScheduledMessage,
   saveOrSendMessage,
   saveOrSendPreviewedMessage,
+  stopWaitingMessage,
   takeMessageOffRsvpPage,
 } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
@@ -41,6 +42,7 @@ import {
   sendTestMail,
   unblockEmailAddress,
 } from '#domains/mail/commands'
+import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
@@ -61,6 +63,7 @@ import { createEntry, saveEntry } from '#domains/resources/library/commands-libr
 import { entryBody, resourceBody } from '#domains/resources/library/schema'
 import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
 import { siteSettings } from '#domains/site/schema'
+import { createSite } from '#domains/site/store'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -188,6 +191,15 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
       subjectId: eventId,
       again: 'ok',
     }
+  },
+  stopWaitingMessage: async () => {
+    const [{ id: eventId }, id] = [await anEvent(), newId()]
+    const text = { subject: 'Hello', markdown: 'See you.', tree: {}, audience: ['subscribers'] }
+    await db().guestMessage.create({ data: { id, eventId, ...text, finishedAt: new Date(), mailed: 1 } })
+    const mail = { kind: 'guest-message', recipient: 'ana@example.org', payload: { messageId: id } }
+    await db().outgoingMail.create({ data: { id: newId(), ...mail, isHeld: true } })
+    const run = (actor: Actor) => stopWaitingMessage(actor, id, eventId)
+    return { run, act: 'message-stopped', subjectId: eventId, again: 'ok' }
   },
   takeMessageOffRsvpPage: async () => {
     const [{ id: eventId }, id] = [await anEvent(), newId()]
@@ -393,6 +405,10 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().$executeRaw`SELECT graphile_worker.add_job('send-mail', run_at := now() + interval '1 hour')`
     await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 1`
     return { run: retryMailsAsOrganizer, act: 'mails-tried', subjectId: null, again: 'ok' }
+  },
+  setEmailsPerDay: async () => {
+    await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
+    return { run: (actor) => setEmailsPerDay(actor, 100), act: 'mail-limit-saved', subjectId: null, again: 'ok' }
   },
   sendTestMail: async () => {
     return { run: sendTestMail, act: 'test-mail-sent', subjectId: anyId(), again: 'ok, again' }

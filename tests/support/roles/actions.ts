@@ -180,6 +180,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: 'organizers-only'.concat(' organizers-only'.repeat(5), ' no-such-message'),
     send: ({ event: { id } }) => ({ id, eventId: id }),
   },
+  'organize/message-actions.ts stopWaiting': {
+    cells: 'organizers-only'.concat(' organizers-only'.repeat(5), ' no-such-message'),
+    send: ({ event: { id } }) => ({ id, eventId: id }),
+  },
   'organize/events/[id]/messages/actions.ts remind': {
     cells: organizersOnly,
     send: ({ event: { id } }) => ({ id, reminder: 'week', to: 'off' }),
@@ -386,6 +390,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
+  'organize/mail-limit-actions.ts saveLimit': { cells: organizersOnly, send: () => ({ intent: 'no-limit' }) },
   'organize/mail/actions.ts switchReminder': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/mail/actions.ts tryNow': { cells: organizersOnly },
   'organize/mail/actions.ts tryOut': { cells: organizersOnly },

@@ -22,8 +22,8 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
   const [mail, sender] = await Promise.all([getDeliveryStatus(actor, id), getMailSenderSetup(actor)])
   if (!sender.ok) return refusedPage(sender.failure)
   if (!mail.ok) return refusedPage(mail.failure)
-  const { kind, recipient, status } = mail.value
-  const open = status === 'waiting' || status === 'retrying'
+  const { kind, recipient, status, isHeld } = mail.value
+  const open = (status === 'waiting' && !isHeld) || status === 'retrying'
   return (
     <Page width="organize">
       <OrganizeNav active="mail" />

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { stop, write } from '#app/organize/message-actions'
+import { stop, stopWaiting, write } from '#app/organize/message-actions'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -46,6 +46,7 @@ export default async function SubscriberMessagePage({
         membersOnly={isMembersOnly(await currentSite())}
         write={write}
         stop={stop}
+        stopWaiting={stopWaiting}
       />
     </Page>
   )

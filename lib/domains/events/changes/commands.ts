@@ -2,6 +2,7 @@ import { clearCheckIns } from '#domains/events/attendance/store'
 import { findUnusedEventSlug } from '#domains/events/commands-slugs'
 import { lockAnnouncement } from '#domains/events/invitations/store'
 import { clearDeclines } from '#domains/events/invitations/store-cant-make-it'
+import { dropWaitingMessageMails } from '#domains/events/messages/store-waiting'
 import { enqueueSeatRegulars } from '#domains/events/regulars/commands'
 import { setEventOwner } from '#domains/events/roles/store-organizers'
 import { seatSpeakers } from '#domains/events/roles/volunteer-offers'
@@ -17,8 +18,9 @@ import { cancelAllModeSwitches, setDefaultSeatMode } from '#domains/events/seats
 import { offerSeats, setCalendarSequences } from '#domains/events/seats-and-waitlist/store-rsvps'
 import { changeSlug } from '#domains/events/store-slugs'
 import { copyVenue } from '#domains/events/venue/store'
-import { enqueueMails, type UnlimitedMail } from '#domains/mail/outbox'
+import { enqueueListMails, enqueueMails, type UnlimitedMail } from '#domains/mail/outbox'
 import type { MailPart } from '#domains/mail/payload-and-template-types'
+import { pauseReleaseOfMails } from '#domains/mail/store-held'
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -56,6 +58,9 @@ export async function applyChanges(
   changes: readonly Change[],
   choices: Choices = {},
 ): Promise<Consequences[]> {
+  // Someone whose invitation is held gets no email about the change, so theirs must not leave with the old date.
+  await pauseReleaseOfMails(tx)
+
   const now = await readDatabaseTime(tx)
   const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
@@ -79,9 +84,9 @@ export async function applyChanges(
   }
   mails.push(deletionMails(done))
   const all = changes.length > 1 ? await mergeMailsByRecipient(tx, mails.flat(), now) : mails.flat()
-  const { bulk = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'bulk' : 'personal'))
+  const { toList = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'toList' : 'personal'))
   await enqueueMails(tx, personal)
-  await enqueueMails(tx, bulk, { bulk: true })
+  await enqueueListMails(tx, toList)
 
   if (actor) await tellChatsOfChanges(tx, done)
   return done
@@ -135,6 +140,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
 
   // Reminders need no update: their job computes their times from the event's start.
   if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)
+  for (const { id } of plan.droppedMessages) await dropWaitingMessageMails(tx, id)
   if (plan.clearsRsvpPageMessages) await store.clearRsvpPageMessages(tx, eventId)
   if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
   // The webhook `event.published` is enqueued by a database trigger, not here.

@@ -47,6 +47,8 @@ export type ChangeContext = {
   dependencies: readonly Dependency[]
   /** Scheduled messages whose sending has not started. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
+  /** Sent messages, of which `waiting` emails wait for a limit. */
+  waitingMessages: readonly { id: string; subject: string; waiting: number }[]
   /** Whether the notes are published, so that guests get them after the end. */
   hasNotes: boolean
   /** Which of the event's two places, the old and the new, have saved directions, a door code or a photo. */

@@ -76,6 +76,8 @@ export type Consequences = {
   reminders: Reminder[]
   /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
   stoppedMessages: ChangeContext['messages']
+  /** Sent messages whose waiting emails are dropped, since they may be about the old time, place or status. */
+  droppedMessages: ChangeContext['waitingMessages']
   /** Whether sent messages leave the guests' RSVP pages, since they may be about the old time or place. */
   clearsRsvpPageMessages: boolean
   thanksAt: Date | null
@@ -166,6 +168,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = +before.startsAt !== +after.startsAt
+  const hasNewTimeOrPlace = isMoved || (leavesItsPlace(before, after) && !choices.samePlace)
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]
@@ -197,7 +200,8 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     reminders:
       isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
-    clearsRsvpPageMessages: isMoved || (leavesItsPlace(before, after) && !choices.samePlace),
+    droppedMessages: hasNewTimeOrPlace || before.status !== after.status ? situation.waitingMessages : [],
+    clearsRsvpPageMessages: hasNewTimeOrPlace,
     thanksAt: situation.hasNotes && isUpcoming && (opens || +before.overAt !== +after.overAt) ? after.overAt : null,
     place:
       from && to && knownPlaces.includes(from) && !knownPlaces.includes(to)

@@ -71,7 +71,7 @@ export async function listInviteesWithoutRsvp(tx: Tx, eventId: string, only?: st
             FROM ${inviteesSql(eventId)} v
           UNION ALL
           SELECT q."id", q."email", q."name", m."payload"->>'source', false, false
-            FROM ${invitedImportedGuests(event)} AND NOT has_unsubscribed(q."email")
+            FROM ${invitedImportedGuests(event)} AND NOT has_unsubscribed(q."email") AND NOT mail_waits_for_limit(m)
         ) invitation ${only ? Prisma.sql`WHERE "email" = ${only}` : Prisma.empty} ORDER BY "email", "askedFrom" NULLS FIRST
       ) i LEFT JOIN "Person" p ON p."email" = i."email"
      WHERE p."removedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${event} AND r."personId" = p."id")

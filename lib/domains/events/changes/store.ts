@@ -1,4 +1,5 @@
 import { hasAttendance, peopleMet } from '#domains/events/attendance/store'
+import { listWaitingMessages } from '#domains/events/messages/store-waiting'
 import { listRoleRecipients } from '#domains/events/roles/store'
 import { mergeEditedQuestions, questionsOf } from '#domains/events/rules-rsvp-questions'
 import { isPublishedEvent } from '#domains/events/rules-status'
@@ -46,6 +47,7 @@ export async function readChangeContext(tx: Tx, change: Change, now: Date): Prom
     ...facts,
     now,
     messages,
+    waitingMessages: await listWaitingMessages(tx, eventId),
     guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listAllRoleHolders(tx, eventId),
     invited: removal ? [] : await listInviteesWithoutRsvp(tx, eventId),

@@ -104,18 +104,26 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
   const words =
     first &&
     summarizeChanges(valuesBeforeEdit(eventAsGuestsLastSawIt(first.before), first.after), first.after, true, hourCycle)
-  const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
-    ...(deletion?.ownText.length
-      ? [t('This also deletes what you added to it: {list}.', { list: joinWithAnd(deletion.ownText) })]
-      : []),
-    ...(clearsAttendance ? [t('Check-ins, ratings and the count of who came start again for the new date.')] : []),
-    ...(reminders.length > 0 ? [t('Guests are reminded again before the new date.')] : []),
-    ...stoppedMessages.map(({ subject }) =>
-      t('Your scheduled message “{subject}” becomes a draft.', { subject: isolateBidi(subject) }),
-    ),
-    ...(thanksAt ? [t('The thank-you with the notes goes out after the new end.')] : []),
-    ...(webhook ? [t('Your webhooks get a message.')] : []),
-  ])
+  const effects = plans.flatMap(
+    ({ deletion, clearsAttendance, reminders, stoppedMessages, droppedMessages, thanksAt, webhook }) => [
+      ...(deletion?.ownText.length
+        ? [t('This also deletes what you added to it: {list}.', { list: joinWithAnd(deletion.ownText) })]
+        : []),
+      ...(clearsAttendance ? [t('Check-ins, ratings and the count of who came start again for the new date.')] : []),
+      ...(reminders.length > 0 ? [t('Guests are reminded again before the new date.')] : []),
+      ...stoppedMessages.map(({ subject }) =>
+        t('Your scheduled message “{subject}” becomes a draft.', { subject: isolateBidi(subject) }),
+      ),
+      ...droppedMessages.map(({ subject, waiting: count }) =>
+        t(
+          'We’ll stop your message “{subject}”, which {count, plural, one {# person hasn’t} other {# people haven’t}} received yet.',
+          { subject: isolateBidi(subject), count },
+        ),
+      ),
+      ...(thanksAt ? [t('The thank-you with the notes goes out after the new end.')] : []),
+      ...(webhook ? [t('Your webhooks get a message.')] : []),
+    ],
+  )
   const place = plans.find((plan) => plan.place)?.place
   return {
     changes: words?.details ?? [],

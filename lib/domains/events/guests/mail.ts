@@ -1,3 +1,4 @@
+import { haveRsvpsClosedSince } from '#domains/events/invitations/rules'
 import { eventCard, eventMailSubjectOf, reviewRsvpRequestButton } from '#domains/events/mail-parts/mail'
 import { findRsvpRequestForMail } from '#domains/events/rsvp/store'
 import { isPublishedAndUpcoming } from '#domains/events/rules-status'
@@ -11,9 +12,14 @@ import { t } from '#lib/translation/t'
 
 /** Asks someone on an imported list to RSVP, with the organizer's own message. */
 export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
-  'guest-asked': async ({ requestId, source, message }, to) => {
+  'guest-asked': async ({ requestId, source, message }, to, queuedAt) => {
     const event = (await findRsvpRequestForMail(requestId))?.event
     if (!event || !isPublishedAndUpcoming(event, new Date()) || (await hasUnsubscribed(db(), to))) return null
+    if (haveRsvpsClosedSince(event, queuedAt, new Date())) return null
+
+    // The email may have waited for days, and its link must work for as long as it says.
+    await db().rsvpRequest.updateMany({ where: { id: requestId, confirmedAt: null }, data: { createdAt: new Date() } })
+
     const site = await getSite()
     return renderMail(
       eventMailSubjectOf(t('You’re invited'), event),

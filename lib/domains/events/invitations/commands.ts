@@ -2,7 +2,7 @@ import { eventEditRefusal } from '#domains/events/policy'
 import { listEventOrganizerEmails } from '#domains/events/roles/store-organizers'
 import { noSuchEvent } from '#domains/events/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
-import { enqueueMail, enqueueMails, mailBatchSize } from '#domains/mail/outbox'
+import { enqueueListMails, enqueueMail, enqueueMails, mailBatchSize } from '#domains/mail/outbox'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -181,7 +181,7 @@ async function queueAnnouncementMailBatch(eventId: string): Promise<boolean> {
       to,
       payload: { eventId, subscriptionId, isFirst },
     }))
-    await enqueueMails(tx, mails, { bulk: true })
+    await enqueueListMails(tx, mails)
     const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.id ?? null)
     await store.saveAnnouncementProgress(tx, eventId, { reached, mailed: next.length, now: await readDatabaseTime(tx) })

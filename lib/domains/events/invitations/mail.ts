@@ -23,7 +23,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { checkMayAnnounceEvent, takesNewRsvps } from './rules.ts'
+import { checkMayAnnounceEvent, haveRsvpsClosedSince, takesNewRsvps } from './rules.ts'
 import { findAnnouncement, markNotAnnounced, shouldReceiveAnnouncement } from './store.ts'
 import { type Recipient, recordInvitation } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
@@ -138,13 +138,14 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
   })
 }
 
-/** This template sends nothing if the subscriber has since unsubscribed or answered, or the event is canceled. */
+/** This template sends nothing if the subscriber has since unsubscribed or answered, RSVPs have closed, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
-  'event-announced': async ({ eventId, subscriptionId, isFirst = false }, to) => {
+  'event-announced': async ({ eventId, subscriptionId, isFirst = false }, to, queuedAt) => {
     const event = await store.findEvent(eventId)
     const recipient = subscriptionId ? { id: subscriptionId, email: to } : null
     const isWanted = !recipient || (await shouldReceiveAnnouncement(eventId, recipient))
-    if (!event || !checkMayAnnounceEvent(event, new Date()).ok || !isWanted) {
+    const now = new Date()
+    if (!event || !checkMayAnnounceEvent(event, now).ok || haveRsvpsClosedSince(event, queuedAt, now) || !isWanted) {
       // So that the overview doesn't count this email, and offers to send it again.
       if (recipient) await markNotAnnounced(eventId, { email: to, isFirst })
       return null

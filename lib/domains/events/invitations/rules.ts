@@ -1,4 +1,4 @@
-import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#domains/events/rules'
+import { checkEventAcceptsRsvps, checkRsvpDeadline, rsvpDeadline } from '#domains/events/rules'
 import { type EventState, isPublicEvent } from '#domains/events/rules-status'
 import { fail, ok, type Result, wrongField } from '#lib/result'
 import { dayMs } from '#lib/time/lengths'
@@ -27,4 +27,16 @@ export function checkInvitationLeadTime(
 /** Whether an email can still offer a seat, or a place on the waitlist. */
 export function takesNewRsvps(event: EventState & { startsAt: Date; rsvpHours: number | null }, now: Date): boolean {
   return checkEventAcceptsRsvps(event, now).ok && checkRsvpDeadline(event, now).ok
+}
+
+type RsvpTimes = { startsAt: Date; rsvpHours: number | null }
+
+/** Whether the RSVP deadline has passed while an email waited, which makes its offer of a seat untrue. */
+export function haveRsvpsClosedSince(event: RsvpTimes, queuedAt: Date | undefined, now: Date): boolean {
+  return checkRsvpDeadline(event, queuedAt ?? now).ok && !checkRsvpDeadline(event, now).ok
+}
+
+/** By when an email must arrive to bring someone to the event. Null if that has passed, or the event takes no RSVPs. */
+export function upcomingRsvpCloseOf(event: EventState & RsvpTimes, now: Date): Date | null {
+  return takesNewRsvps(event, now) ? (rsvpDeadline(event) ?? event.startsAt) : null
 }

@@ -30,7 +30,24 @@ export const roleHoldersSql = (eventId: string | null): Prisma.Sql => Prisma.sql
     SELECT "personId" FROM "EventModerator" WHERE "eventId" = ${eventId}::uuid
     UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid))`
 
-/** SQL for an event's invited people, as rows of `Invitee`. It leaves out those who have unsubscribed, stopped its series or were blocked since. */
+/** SQL for the addresses of those with a seat, a place on the waitlist or a role. Everyone else is on “the list”. */
+export const guestsAndRoleHoldersSql = (eventId: string | null): Prisma.Sql => Prisma.sql`(
+  SELECT p."email" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
+   WHERE r."eventId" = ${eventId}::uuid AND r."status" <> 'cancelled'
+  UNION ${roleHoldersSql(eventId)})`
+
+/** SQL: whether email `m` still waits, and will be the first to tell its recipient of the event. */
+const isWaitingInvitation = (eventId: string | null) => Prisma.sql`(m."kind" = 'event-announced'
+  AND mail_waits_for_limit(m) AND m."payload"->>'eventId' = ${eventId}::text AND m."payload"->>'isFirst' = 'true')`
+
+/** SQL: whether the person of invitation `i` has heard of the event. */
+const hasHeardOf = (eventId: string | null) => Prisma.sql`(i."declinedAt" IS NOT NULL
+  OR NOT EXISTS (SELECT FROM "OutgoingMail" m WHERE m."recipient" = i."email" AND ${isWaitingInvitation(eventId)}))`
+
+/**
+ * SQL for an event's invited people, as rows of `Invitee`. It leaves out those whose invitation still waits, and those
+ * who have unsubscribed, stopped its series or were blocked since.
+ */
 export const inviteesSql = (eventId: string | null): Prisma.Sql => Prisma.sql`(
   SELECT coalesce(s."id", p."id") AS "id", i."email", coalesce(nullif(p."name", ''), nullif(s."name", '')) AS "name",
          s."id" IS NOT NULL AS "isSubscriber", h."email" IS NOT NULL AS "hasRole",
@@ -42,6 +59,7 @@ export const inviteesSql = (eventId: string | null): Prisma.Sql => Prisma.sql`(
     LEFT JOIN "Rsvp" r ON r."eventId" = i."eventId" AND r."personId" = p."id"
     LEFT JOIN ${roleHoldersSql(eventId)} h ON h."email" = i."email"
    WHERE i."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL AND i."email" NOT IN ${stoppedEmailsSql(eventId)}
+     AND ${hasHeardOf(eventId)}
      AND CASE WHEN s."id" IS NULL THEN p."id" IS NOT NULL AND NOT has_unsubscribed(i."email") ELSE s."endedAt" IS NULL END)`
 
 export async function findInvitee(tx: Tx, eventId: string, email: string): Promise<Invitee | null> {
@@ -88,15 +106,21 @@ export type InviteeCounts = Record<'invited' | InvitationAnswer, number>
 
 export async function countInvitees(tx: Tx, eventId: string): Promise<InviteeCounts> {
   const [counts] = await tx.$queryRaw<[InviteeCounts]>`
-    SELECT (SELECT count(*)::int FROM "Invitation" WHERE "eventId" = ${eventId}::uuid) AS "invited",
+    SELECT (SELECT count(*)::int FROM "Invitation" i WHERE "eventId" = ${eventId}::uuid AND ${hasHeardOf(eventId)}) AS "invited",
            (SELECT count(*)::int FROM ${groupSql(eventId, 'declined')} g) AS "declined",
            (SELECT count(*)::int FROM ${groupSql(eventId, 'unanswered')} g) AS "unanswered"`
   return counts
 }
 
-/** Idempotent. The locks keep it from storing an address that is being deleted or changed. */
+/**
+ * Records that another email invites someone, so an invitation that still waits is no longer their first. Idempotent.
+ * The locks keep it from storing an address that is being deleted or changed.
+ */
 export async function recordInvitation(tx: Tx, eventId: string, { id, email }: Recipient): Promise<void> {
   await tx.$executeRaw`
+    WITH no_longer_first AS (
+      UPDATE "OutgoingMail" m SET "payload" = m."payload" || '{"isFirst": false}'
+       WHERE m."recipient" = ${email} AND ${isWaitingInvitation(eventId)})
     INSERT INTO "Invitation" ("eventId", "email") SELECT ${eventId}::uuid, ${email}
      WHERE EXISTS (SELECT FROM "Person" WHERE "id" = ${id}::uuid AND "email" = ${email} FOR KEY SHARE)
         OR EXISTS (SELECT FROM "Subscription" WHERE "id" = ${id}::uuid AND "email" = ${email} FOR KEY SHARE)

@@ -1,8 +1,9 @@
+import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
 import { checkDaylightSavingTimes, startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
-import { enqueueMail, enqueueMails, mailBatchSize } from '#domains/mail/outbox'
+import { enqueueMail, mailBatchSize } from '#domains/mail/outbox'
 import { getSite } from '#domains/site/queries'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -15,6 +16,7 @@ import { t } from '#lib/translation/t'
 import { checkMessageSendable, encodeAudience, messageNotFoundError, messageStateOf, staysOnRsvpPage } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
+import { dropWaitingMessageMails } from './store-waiting.ts'
 
 const alreadySending = () =>
   fail('conflict', 'message-sent', t('This message is already on its way, so it can’t be changed. Write a new one.'))
@@ -170,6 +172,19 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
   })
 }
 
+/** Drops the emails of a sent message that wait for a limit. Refuses if the message belongs to another event. Idempotent. */
+export async function stopWaitingMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+
+  return transaction(async (tx) => {
+    const message = await store.lockMessage(tx, id)
+    if (!message || message.eventId !== eventId) return messageNotFoundError()
+
+    if ((await dropWaitingMessageMails(tx, id)) > 0) await recordMessageInAuditLog(tx, actor, 'stopped', eventId)
+    return ok(null)
+  })
+}
+
 /** Takes a sent message off the guests' RSVP pages. Refuses if the message belongs to another event. Idempotent. */
 export async function takeMessageOffRsvpPage(actor: Actor, id: string, eventId: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
@@ -191,6 +206,7 @@ export async function runMessageAction(
   request: MessageAction,
 ): Promise<Result<null>> {
   if (request.action === 'stop') return cancelScheduledMessage(actor, id, eventId)
+  if (request.action === 'stop-waiting') return stopWaitingMessage(actor, id, eventId)
   if (request.action === 'take-off') return takeMessageOffRsvpPage(actor, id, eventId)
 
   const { action: intent, ...message } = request
@@ -219,7 +235,7 @@ function queueMessageMailBatch(messageId: string): Promise<boolean> {
       to: addressee.email,
       payload: { messageId, ...recipientReasonOf(addressee), ...published },
     }))
-    await enqueueMails(tx, mails, { bulk: true })
+    await enqueueForGuestsAndList(tx, message.eventId, mails)
     const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.email ?? null)
     await store.saveMessageSendProgress(tx, messageId, { reached, mailed: next.length, now })

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { manageRsvpUrl } from '#domains/events/calendar/queries'
 import { declineLine, rsvpButton } from '#domains/events/invitations/mail'
-import { takesNewRsvps } from '#domains/events/invitations/rules'
+import { haveRsvpsClosedSince, takesNewRsvps } from '#domains/events/invitations/rules'
 import { shouldReceiveAnnouncement } from '#domains/events/invitations/store'
 import { findInvitee, type Invitee, type Recipient, recordInvitation } from '#domains/events/invitations/store-invitees'
 import { readMailTopics } from '#domains/events/invitations/topics'
@@ -173,7 +173,7 @@ export async function earlierMessagesBlocks(rsvp: RsvpForMail): Promise<MailBloc
 }
 
 export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-message'> => ({
-  'guest-message': async (payload, to) => {
+  'guest-message': async (payload, to, queuedAt) => {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
     const recipient = message && (await readPersonalizedMailParts(payload, to, event))
@@ -182,6 +182,7 @@ export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-me
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
     if (!recipient || hidden || late) return null
+    if (event && payload.unanswered && haveRsvpsClosedSince(event, queuedAt, new Date())) return null
 
     if (event && recipient.invitee && takesNewRsvps(event, new Date()))
       await recordInvitation(db(), event.id, recipient.invitee)

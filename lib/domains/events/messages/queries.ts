@@ -1,4 +1,5 @@
 import type { Root } from 'hast'
+import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
 import type { TopicTeaser } from '#domains/events/mail-parts/mail'
 import { mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
@@ -6,6 +7,7 @@ import { isPublicEvent, isPublishedAndUpcoming } from '#domains/events/rules-sta
 import { findEvent } from '#domains/events/store'
 import type { RenderedMail } from '#domains/mail/payload-and-template-types'
 import { type DeliveryStatus, deliveryStatusOf } from '#domains/mail/rules'
+import type { SendingForecast } from '#domains/mail/rules-daily-limit'
 import { translateMailError } from '#domains/mail/stored-errors'
 import { getSite } from '#domains/site/queries'
 import type { Actor } from '#lib/auth/actor'
@@ -30,6 +32,7 @@ import {
   messageStateOf,
 } from './rules.ts'
 import * as store from './store.ts'
+import { listWaitingMessages } from './store-waiting.ts'
 
 export type ListedMessage = {
   id: string
@@ -45,9 +48,17 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
   if (!mayEditEvents(actor)) return []
   const now = new Date()
   const found = await store.listMessages(eventId)
+  const waitingIds = new Set((await listWaitingMessages(db(), eventId)).map(({ id }) => id))
+
   return found.map((message) => {
     const { id, subject, sendAt, updatedAt, mailed } = message
-    return { id, subject, state: messageStateOf(message, now), at: sendAt ?? updatedAt, mailed }
+    return {
+      id,
+      subject,
+      state: waitingIds.has(id) ? 'sending' : messageStateOf(message, now),
+      at: sendAt ?? updatedAt,
+      mailed,
+    }
   })
 }
 
@@ -76,6 +87,10 @@ export type MessageView = {
   tags: store.TagCount[]
   /** Whether guests with a seat can read it on their RSVP page now. */
   onRsvpPage: boolean
+  /** Before it is sent: how long that will take, if some of its emails will have to wait. */
+  forecast: SendingForecast | null
+  /** After it is sent: how many of its emails wait for a limit. */
+  waiting: number
   outcome: (PagePosition & { counts: store.DeliveryCounts; rows: RecipientDelivery[] }) | null
   /** The message as plain text, to post on other sites. Null unless it is saved and its event is public. */
   post: string | null
@@ -93,7 +108,8 @@ export async function getMessage(
   if (!isId(id) || (eventId && !event)) return missing()
   const message = await store.findMessage(id)
   if (message && message.eventId !== eventId) return missing()
-  const state = message ? messageStateOf(message, new Date()) : 'draft'
+
+  const { state, waiting, forecast } = await readSendingProgress(message, event)
   const counts = await countAudiences(eventId)
   const tag = message && audienceFilterOf(message.audience, 'tag')
   const tags = await store.countRecipientsByTag(eventId)
@@ -103,6 +119,8 @@ export async function getMessage(
     event,
     timeZone,
     state,
+    waiting,
+    forecast,
     saved: message && {
       ...message,
       tag,
@@ -120,6 +138,22 @@ export async function getMessage(
         ? `${toPlainText(message.tree as unknown as Root, env().siteUrl)}\n\n${env().siteUrl}${paths.event(event.slug)}`
         : null,
   })
+}
+
+async function readSendingProgress(
+  message: GuestMessage | null,
+  event: Event | null,
+): Promise<Pick<MessageView, 'state' | 'waiting' | 'forecast'>> {
+  if (!message) return { state: 'draft', waiting: 0, forecast: null }
+
+  const state = messageStateOf(message, new Date())
+  if (state === 'draft' || state === 'scheduled') {
+    const count = await store.countListRecipients(message.eventId, message.audience)
+    return { state, waiting: 0, forecast: await getEventMailForecast(event, count, message.sendAt) }
+  }
+
+  const waiting = (await listWaitingMessages(db(), message.eventId)).find(({ id }) => id === message.id)?.waiting ?? 0
+  return { state: waiting > 0 ? 'sending' : state, waiting, forecast: null }
 }
 
 export type { RsvpPageMessage } from './store.ts'

@@ -66,6 +66,7 @@ export const messageActionBody = z.discriminatedUnion('action', [
     unanswered: group,
   }),
   z.object({ action: z.literal('stop') }),
+  z.object({ action: z.literal('stop-waiting') }),
   z.object({ action: z.literal('take-off') }),
 ])
 export type MessageAction = z.output<typeof messageActionBody>

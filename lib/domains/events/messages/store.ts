@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import { hasCheckIns, knownVisits } from '#domains/events/attendance/store'
-import { inviteesSql } from '#domains/events/invitations/store-invitees'
+import { guestsAndRoleHoldersSql, inviteesSql } from '#domains/events/invitations/store-invitees'
 import type { EventStatus } from '#domains/events/rules-status'
 import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
@@ -74,6 +74,14 @@ export async function countMessageRecipients(
   const rows = await tx.$queryRaw<{ count: number }[]>`
     SELECT count(DISTINCT a."email")::int AS count FROM ${recipientsOf(eventId, audience)}`
   return rows[0]?.count ?? 0
+}
+
+/** How many of a message's recipients may have to wait for the daily limit. */
+export async function countListRecipients(eventId: string | null, audience: readonly string[]): Promise<number> {
+  const [{ count }] = await db().$queryRaw<[{ count: number }]>`
+    SELECT count(DISTINCT a."email")::int AS count FROM ${recipientsOf(eventId, audience)}
+     WHERE a."email" NOT IN ${guestsAndRoleHoldersSql(eventId)}`
+  return count
 }
 
 export type TagCount = { tag: string; count: number }

@@ -1,4 +1,5 @@
 import { personalIcsOf, toCalendarEntry } from '#domains/events/calendar/queries'
+import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
 import { countAnnouncementRecipients, listUnannouncedEvents } from '#domains/events/invitations/store'
 import { readMailTopics } from '#domains/events/invitations/topics'
 import { readEventById } from '#domains/events/lists/store'
@@ -17,6 +18,7 @@ import { findEvent } from '#domains/events/store'
 import { directionsBlocks } from '#domains/events/venue/mail'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
+import { forecastSentencesOf } from '#domains/mail/rules-daily-limit'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { getSite } from '#domains/site/queries'
 import type { SiteView } from '#domains/site/view'
@@ -121,6 +123,7 @@ export const organizerMails = (
     const site = await getSite()
     const count = await countAnnouncementRecipients(db(), eventId)
     const { preview } = await readMailTopics(event, teaser)
+    const forecast = await getEventMailForecast(event, count, waiting.sendsAt)
     const when = formatDeadline(waiting.sendsAt, event.timeZone, site.hourCycle, null)
     return renderMail(
       eventMailSubjectOf(
@@ -135,6 +138,7 @@ export const organizerMails = (
             { count, when },
           ),
         },
+        ...(forecast ? [{ text: forecastSentencesOf(forecast).join(' ') }] : []),
         await eventCard(event, site, false),
         ...reviewInvitationBlocks(eventId, preview.newTitles),
       ],

@@ -4,7 +4,7 @@ import { decideSeatStatus, freeSeats, seatPoolOf } from '#domains/events/seats-a
 import { lockSeats, readSeats } from '#domains/events/seats-and-waitlist/store'
 import type { ImportOptions } from '#domains/import/schema'
 import type { OnProgress } from '#domains/import/view'
-import { enqueueMails, mailBatchSize } from '#domains/mail/outbox'
+import { enqueueListMails, mailBatchSize } from '#domains/mail/outbox'
 import type { Tx } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -85,9 +85,8 @@ export async function writePeopleBatch(
     return eventId ? store.addGuests(tx, people, source, eventId, mode) : store.addSubscribers(tx, people, source)
   const requests = await store.addConfirmationRequests(tx, people, source, eventId, mode)
   const kind = eventId ? 'guest-asked' : 'subscriber-asked'
-  await enqueueMails(
+  await enqueueListMails(
     tx,
     requests.map(({ id, email }) => ({ kind, to: email, payload: { requestId: id, source, message } })),
-    { bulk: true },
   )
 }

@@ -1,9 +1,10 @@
 import { findNextPublishedEvent, hasStoppedNotes, isDueRequestedNotes } from '#domains/events/feedback/store'
 import { type NextEventName, nextEventNameOf } from '#domains/events/feedback/view-next-event'
+import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { noSuchEvent } from '#domains/events/rules'
 import { isPublicEvent } from '#domains/events/rules-status'
-import { enqueueMail, enqueueMails } from '#domains/mail/outbox'
+import { enqueueMail } from '#domains/mail/outbox'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#domains/mail/render-html-and-text'
 import { readEventWithNotes } from '#domains/notes/store'
@@ -98,7 +99,7 @@ export async function sendRequestedNotes(eventId: string): Promise<void> {
   await transaction(async (tx) => {
     const due = await markDueNotesRequestsSent(tx, eventId)
     const mails = due.map(({ requestId, email: to }) => ({ kind: 'notes-sent' as const, to, payload: { requestId } }))
-    await enqueueMails(tx, mails, { bulk: true })
+    await enqueueForGuestsAndList(tx, eventId, mails)
   })
 }
 

@@ -18,10 +18,15 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
   'subscriber-asked': async ({ requestId, source, message }, to) => {
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request || (await findActiveSubscriptionId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
+
+    // The email may have waited for days, and its link must work for as long as it says.
+    const createdAt = new Date()
+    await db().subscriptionRequest.updateMany({ where: { id: requestId }, data: { createdAt } })
+
     const site = await getSite()
     const token = makeToken(
       request.id,
-      subscriptionRequestExpiry(request.createdAt, importRequestDays),
+      subscriptionRequestExpiry(createdAt, importRequestDays),
       subscribeRequestTokenScope(request),
     )
     return renderMail(

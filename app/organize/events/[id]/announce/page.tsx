@@ -2,18 +2,23 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
+import { saveLimit } from '#app/organize/mail-limit-actions'
 import { AcceptTopicsCard } from '#components/events/messages/accept-topics-card.tsx'
 import { InviteSubscribersCard } from '#components/events/messages/invite-subscribers-card.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { EmailsPerDayForm } from '#components/mail/emails-per-day-form.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
+import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
+import { getShouldAskForLimit } from '#domains/mail/daily-limit'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -33,6 +38,10 @@ export default async function AnnouncePage({
   const recipients =
     announcement.state === 'open' ? announcement.recipients : announcement.state === 'sent' ? announcement.late : 0
 
+  const sendsAt = announcement.state === 'open' ? announcement.sendsAt : null
+  const forecast = await getEventMailForecast(event, recipients, sendsAt)
+  const asksForLimit = await getShouldAskForLimit(actor)
+
   const toAccept = await getTopicsToAccept(actor, id, readTopicTeaser)
   // Sending an invitation by hand accepts its topics too, so Send is then the main button.
   const isSentByHand = announcement.state === 'open' && recipients > 0 && !announcement.sendsAt && !announcement.held
@@ -46,6 +55,12 @@ export default async function AnnouncePage({
         <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
         <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
       </p>
+      {asksForLimit ? (
+        <Card as="section" className="mb-6 max-w-[46rem]">
+          <h2 className="mb-3 text-lead">{t('Say how many emails a day your plan allows')}</h2>
+          <EmailsPerDayForm saved={null} eventId={id} action={saveLimit} />
+        </Card>
+      ) : null}
       {toAccept ? (
         <AcceptTopicsCard event={event} topics={toAccept} isMainAction={!isSentByHand} action={acceptTopics} />
       ) : null}
@@ -78,6 +93,7 @@ export default async function AnnouncePage({
             who={actor.id}
             values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
             recipients={recipients}
+            forecast={forecast}
             late={announcement.state === 'sent'}
             action={announce}
           />

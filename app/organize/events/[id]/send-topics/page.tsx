@@ -4,10 +4,12 @@ import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
 import { getTopicsMessage } from '#domains/events/messages/topics-message'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
@@ -28,6 +30,7 @@ export default async function SendTopicsPage({
   if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can email guests.'))
 
   const offer = await getTopicsMessage(actor, id, readTopicTeaser)
+  const forecast = offer.ok ? await getEventMailForecast(offer.value.event, offer.value.recipients) : null
 
   return (
     <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={undefined}>
@@ -39,6 +42,7 @@ export default async function SendTopicsPage({
               fields={{ id, topics: offer.value.topics }}
               className="mb-6 grid justify-items-start gap-3"
             >
+              <SendingForecastNotice forecast={forecast} />
               <SubmitButton>
                 {t(
                   'Send these topics to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered',

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { stop, takeOff, write } from '#app/organize/message-actions'
+import { stop, stopWaiting, takeOff, write } from '#app/organize/message-actions'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OnRsvpPageNotice } from '#components/events/messages/on-rsvp-page-notice.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
@@ -40,6 +40,7 @@ export default async function MessagePage({
         withWaitlist={waitlist === '1'}
         write={write}
         stop={stop}
+        stopWaiting={stopWaiting}
       />
     </OrganizeEventLayout>
   )

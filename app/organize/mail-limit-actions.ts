@@ -1,0 +1,17 @@
+'use server'
+
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/ui/form/form-state.ts'
+import { setEmailsPerDay } from '#domains/mail/daily-limit'
+import { emailsPerDayForm } from '#domains/mail/schema'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
+import { paths } from '#lib/paths'
+
+/** Saves how many emails a day the mail plan allows. */
+export async function saveLimit(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, emailsPerDayForm, {
+    command: (actor, input) => setEmailsPerDay(actor, input.intent === 'no-limit' ? 'no-limit' : input.emailsPerDay),
+    done: ({ eventId }) =>
+      redirectWithConfirmation(eventId ? paths.organizeAnnounce(eventId) : paths.organizeMail(), 'saved'),
+  })
+}

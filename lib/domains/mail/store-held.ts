@@ -1,0 +1,71 @@
+import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { deleteUnlockedJobs } from '#lib/db/job-queue-sql'
+import { noFailure } from './store.ts'
+
+// SQL for the emails that the daily limit holds back. In each condition, `m` is the email.
+
+const isUnsent = Prisma.sql`num_nonnulls(m."sentAt", m."failedAt", m."droppedAt") = 0`
+
+const isHeld = Prisma.sql`(m."isHeld" AND m."droppedAt" IS NULL)`
+
+/** Until commit, no one else releases held emails, on any server. */
+export async function lockHeldMails(tx: Tx): Promise<void> {
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('held-mails', 0))`
+}
+
+/** Until commit, held emails stay held. Several transactions can ask for that at once. */
+export async function pauseReleaseOfMails(tx: Tx): Promise<void> {
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock_shared(hashtextextended('held-mails', 0))`
+}
+
+/** `sent` in the last 24 hours, including emails that bounced afterward. `queued` ones are about to be sent or retried. */
+export type DailyMailCounts = { sent: number; queued: number; held: number }
+
+export async function countDailyMails(tx: Tx): Promise<DailyMailCounts> {
+  // Retries end within three days. An unsent email that is older has lost its job, and would count until it is deleted.
+  const [counts] = await tx.$queryRaw<[DailyMailCounts]>`
+    SELECT count(*) FILTER (WHERE m."sentAt" > now() - interval '24 hours'
+             OR m."response" IS NOT NULL AND m."failedAt" > now() - interval '24 hours')::int AS "sent",
+           count(*) FILTER (WHERE ${isUnsent} AND NOT m."isHeld"
+             AND coalesce(m."releasedAt", m."createdAt") > now() - interval '3 days')::int AS "queued",
+           count(*) FILTER (WHERE ${isHeld})::int AS "held"
+      FROM "OutgoingMail" m`
+  return counts
+}
+
+const isCancellation = Prisma.sql`(m."payload" @> '{"news": "cancelled"}'
+  OR m."payload" @> '{"parts": [{"payload": {"news": "cancelled"}}]}')`
+
+const isChange = Prisma.sql`m."kind" IN ('invitation-changed', 'series-changed')`
+
+/** SQL for when an invitation or message began to be queued. Each of its batches has a later `createdAt`. */
+const mailingStartedAt = Prisma.sql`min(m."createdAt") OVER (
+  PARTITION BY m."kind", m."payload"->>'eventId', m."payload"->>'messageId')`
+
+/**
+ * Ends the wait of `count` emails, and returns their ids in the order to send them: cancellations, other changes, then
+ * the oldest. The recipients of one invitation or message are shuffled, so that the same people aren't last every time.
+ */
+export async function markNextMailsReleased(tx: Tx, count: number): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT m."id" FROM "OutgoingMail" m WHERE ${isHeld}
+     ORDER BY ${isCancellation} DESC, ${isChange} DESC,
+              CASE WHEN ${isChange} THEN m."createdAt" ELSE ${mailingStartedAt} END, random()
+     LIMIT ${count}`
+  const ids = rows.map(({ id }) => id)
+
+  await tx.$executeRaw`
+    UPDATE "OutgoingMail" m SET "isHeld" = false, "releasedAt" = now() WHERE m."id" = ANY(${ids}::uuid[]) AND ${isHeld}`
+  return ids
+}
+
+/** Holds the emails to the list that already have a job, except those that are being sent at this moment. */
+export async function holdQueuedListMails(tx: Tx): Promise<void> {
+  const queued = await tx.$queryRaw<{ key: string }[]>`
+    SELECT 'mail:' || m."id" AS "key" FROM "OutgoingMail" m WHERE m."isToList" AND NOT m."isHeld" AND ${isUnsent}`
+  const keys = queued.map(({ key }) => key)
+
+  const ids = (await deleteUnlockedJobs<{ mailId: string }>(tx, keys)).map(({ mailId }) => mailId)
+  await tx.outgoingMail.updateMany({ where: { id: { in: ids } }, data: { ...noFailure, isHeld: true } })
+}
