@@ -196,6 +196,9 @@ test(
     await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
     const settings = server.read('/etc/quorum.env')
 
+    // A site that was set up before 0.10.0 has no security updates, and doctor must say so.
+    await server.must('systemctl disable apt-daily-upgrade.timer')
+
     // Another deploy has the lock, until this one says that it waits.
     await server.must(
       'mkdir /var/lib/quorum-deploy && systemd-run --quiet --unit=other flock /var/lib/quorum-deploy/lock sleep infinity',

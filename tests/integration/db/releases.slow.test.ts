@@ -12,7 +12,7 @@ import { getInvitees } from '#domains/events/invitations/queries'
 import { countAnnouncementRecipients } from '#domains/events/invitations/store'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
 import { getEvent } from '#domains/events/pages/queries'
-import { cancelRsvpByLink } from '#domains/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { editSeries, restoreSeriesDate } from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody } from '#domains/events/series/schema'
@@ -21,7 +21,7 @@ import { getActionsForBoard } from '#domains/notes/action-items/action-items'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
-import { getNotes } from '#domains/notes/queries'
+import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { getAccessTokens } from '#domains/people/account/access-tokens'
 import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#domains/resources/mentions/queries'
@@ -32,6 +32,7 @@ import { searchSite } from '#domains/search/queries'
 import { getWebhooks } from '#domains/site/webhooks/queries'
 import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
+import { isNamedForSecret, parseCopyPath } from '#lib/db/backup/bucket-folders'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aRestoredBackup } from '#tests/integration/db/released-site'
@@ -41,6 +42,7 @@ import { invitations } from '#tests/integration/support/invitations'
 import { claimOf } from '#tests/integration/support/life'
 import { deliver, mailbox } from '#tests/integration/support/mails'
 import { switchDatabase } from '#tests/integration/support/other-database'
+import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
 import { tablesThatHold } from '#tests/support/database/dump'
@@ -60,7 +62,7 @@ async function open(release: string) {
 }
 
 // old-backup.test.ts has this test for 0.1.0.
-const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0']
+const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0']
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
@@ -599,4 +601,98 @@ it('sends the email that 0.9.0 queued for an organizer’s successor', async () 
   await deliver()
 
   expect((await mailbox('ines@example.org'))[0]?.text).toMatch(/Olga.*has left the organizers.*Newsletter script/s)
+})
+
+describe.each([
+  ['backup', () => open('0.10.0')],
+  ['export', () => importExport('0.10.0')],
+])('the %s of 0.10.0', (_, load) => {
+  it('keeps how long a meeting ran over, who came late, and who stopped a series', async () => {
+    const { organizer } = await load()
+    await expectRecordsOf('0.10.0', 27, organizer)
+
+    const { slug, overAt } = await eventCalled('Ran over')
+    expect(overAt).toEqual(new Date('2027-01-01T19:20:00.004Z'))
+    expect((await getEvent(visitor, slug))?.came).toBe(3)
+
+    expect(await db().subscription.findMany({ where: { source: 'card' } })).toMatchObject([
+      { email: 'sue@example.org' },
+    ])
+    expect(
+      await db().stoppedSeries.findMany({ where: { series: { title: 'Monday table' } }, orderBy: { email: 'asc' } }),
+    ).toMatchObject([
+      { email: 'reg@example.org', wasRegular: true },
+      { email: 'sue@example.org', wasRegular: false },
+    ])
+  })
+
+  it('continues a twice-monthly series after its break, and renumbers it when the break is called off', async () => {
+    const { organizer } = await load()
+    const { id, revision } = await db().series.findFirstOrThrow({
+      where: { breakFrom: '2099-01-10', backOn: '2099-02-10' },
+    })
+    const publishedDates = () =>
+      db().event.findMany({ where: { seriesId: id, status: 'published' }, orderBy: { date: 'asc' } })
+    const numbered = (days: string[]) =>
+      days.map((day, index) => ({ date: `2099-${day}`, title: `Twice a month #${index + 1}` }))
+
+    const edit = seriesBody.parse({ ...valued(await getEditableSeries(organizer, id)), ahead: 5 })
+    valued(await editSeries(organizer, id, revision, edit))
+    expect(await publishedDates()).toMatchObject(numbered(['01-01', '02-19', '03-05', '03-19', '04-02']))
+
+    valued(await resumeSeries(organizer, id))
+    expect(await publishedDates()).toMatchObject(
+      numbered(['01-01', '01-15', '02-05', '02-19', '03-05', '03-19', '04-02']),
+    )
+  })
+})
+
+it('shows a later guest only the message that 0.10.0 left on the RSVP page', async () => {
+  await open('0.10.0')
+  const { id } = await eventCalled('Side door')
+  const bo = await aMember('Bo')
+
+  valued(await rsvpAsMember(bo, id))
+
+  expect(await getRsvpPageMessages(id, bo.id)).toMatchObject([{ subject: 'Use the side door' }])
+})
+
+it('still warns of a takeaway that was taken back in 0.10.0', async () => {
+  const { organizer } = await open('0.10.0')
+
+  const { hiddenWords } = valued(await getNotesForEditor(organizer, (await eventCalled('Ran over')).id))
+
+  expect(hiddenWords).toEqual(['Blades are good enough'])
+})
+
+it('keeps the webhooks of 0.10.0, and which invitation they were told of', async () => {
+  const { organizer } = await open('0.10.0')
+
+  expect(valued(await getWebhooks(organizer)).webhooks).toMatchObject([
+    { format: 'standard', kinds: ['event.published'], stopped: true },
+    { format: 'slack', kinds: ['event.invited', 'event.changed'], stopped: true },
+  ])
+  expect(await eventCalled('Side door')).toMatchObject({ inviteWebhookAt: expect.any(Date) })
+})
+
+it('tells a chat of the break that 0.10.0 queued', async () => {
+  await open('0.10.0')
+  const chat = await aWebhook('slack')
+
+  expect(await chat.news()).toEqual([
+    [
+      'Taking a break: Twice a month',
+      'This series has no dates from January 15 to February 9.',
+      expect.stringMatching(/\/events$/),
+    ],
+  ])
+})
+
+it('recognizes a site’s backup by the path that 0.10.0 gave it in a bucket', () => {
+  const { site, bucketCopy } = JSON.parse(readFileSync('tests/fixtures/releases/0.10.0.links.json', 'utf8'))
+
+  const copy = parseCopyPath(bucketCopy)
+
+  expect(copy?.madeAt).toEqual(new Date('2027-01-02T11:25:12.314Z'))
+  expect(isNamedForSecret(copy?.folder ?? '', site.secret)).toBe(true)
 })
