@@ -7,8 +7,10 @@ import { SkipLink } from '#components/layout/skip-link.tsx'
 import { pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 import { Translations } from '#components/layout/translations.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
+import { EmailOutageProvider } from '#components/ui/email-outage.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
+import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { Prefetching } from '#components/ui/prefetch/prefetching.tsx'
 import { SiteAccessProvider } from '#components/ui/site-access.tsx'
 import { currentSite, currentSiteWithIntroduction } from '#domains/site/cached-settings'
@@ -24,6 +26,7 @@ import { paths } from '#lib/paths'
 import { loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
 import { fontVariables } from './fonts.ts'
+import { isEmailFailing } from './is-email-failing.ts'
 import { siteLinkPreviewOf } from './link-preview-metadata.ts'
 import './globals.css'
 
@@ -77,6 +80,8 @@ export default async function RootLayout({ children }: { children: ReactNode }):
   const { hourCycle, accent } = site
   const membersOnly = isMembersOnly(site)
   const maySearch = !membersOnly || (await currentActor()).kind === 'member'
+  const contact = site.contactEmail ? splitEmailAddress(site.contactEmail) : null
+  const emailOutage = (await isEmailFailing()) ? { contact } : null
 
   return (
     <html
@@ -98,7 +103,9 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <Translations language={siteLanguage()} version={loadCatalog(siteLanguage())?.version}>
           <SkipLink />
           <SiteAccessProvider membersOnly={membersOnly}>
-            <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
+            <HourCycleProvider site={hourCycle}>
+              <EmailOutageProvider outage={emailOutage}>{children}</EmailOutageProvider>
+            </HourCycleProvider>
           </SiteAccessProvider>
           {maySearch ? <QuickSearch /> : null}
         </Translations>

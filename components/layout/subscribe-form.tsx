@@ -9,6 +9,7 @@ import type { FormSource } from '#domains/people/subscriptions/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { TrapField } from './trap-field.tsx'
 
 /** Subscribing is the main thing to do on its own page, and wherever it takes the place of the next event. */
 const buttonVariantOf = (source: FormSource) => (source === 'footer' || source === 'event' ? 'secondary' : 'primary')
@@ -39,6 +40,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
         {t('Invitations, and sometimes news. Unsubscribe anytime.')}{' '}
         <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
       </p>
+      <TrapField />
     </form>
   )
 }

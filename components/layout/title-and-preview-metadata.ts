@@ -23,3 +23,8 @@ export function escapeTitle(words: string): string {
 export function pageTitleTemplateOf(siteName: string): string {
   return `%s · ${siteName.replaceAll('%s', '%\u2060s')}`
 }
+
+/** Puts what came of a form first in a page's title, with which a screen reader starts. */
+export function titleWithResult(result: string | null, title: string): string {
+  return result ? `${result.replace(/\.$/, '')} · ${title}` : title
+}

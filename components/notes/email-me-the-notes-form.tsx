@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { OwnEmailField } from '#components/people/own-email-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -42,6 +44,7 @@ export function EmailMeTheNotesForm({
   if (confirmed && !draft)
     return (
       <div id="email-notes" className="max-w-[30rem]">
+        <EmailOutageNotice className="mb-4" />
         <Notice tone="success" title={t('You’ll get the notes by email.')} />
       </div>
     )
@@ -50,6 +53,7 @@ export function EmailMeTheNotesForm({
 
   return (
     <div id="email-notes" className="max-w-[30rem]">
+      <EmailOutageNotice className="mb-4" />
       {sent && !draft ? (
         <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.askForNotes(slug)}>
           {t('We sent you a link. Open it and confirm, and you’ll get the notes.')}
@@ -82,6 +86,7 @@ export function EmailMeTheNotesForm({
               {t('Privacy')}
             </TextLink>
           </div>
+          <TrapField />
         </form>
       )}
     </div>

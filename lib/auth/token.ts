@@ -18,6 +18,7 @@ export type TokenPurpose =
   | 'feedback'
   | 'notes-request'
   | 'calendar'
+  | 'one-more-press'
 
 /** The values that a token's signature covers, besides its id and expiry. Raising `generation` revokes old tokens. */
 export type TokenScope = {

@@ -47,3 +47,27 @@ test('a person signs in by link and by code, each after a mistake, and signs out
   await page.goto('/settings')
   await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada Plain')
 })
+
+test('an offer whose trap a password manager fills takes one more press, and loses nothing', async ({ page }) => {
+  const email = freshAddress('managed')
+  await page.goto('/get-involved/volunteer')
+  const form = page.getByRole('main').locator('form')
+  await form.locator('[name=help]').fill('Tea & "cake"\nand <chairs>')
+  await form.getByLabel('Your name').fill('Ada Managed')
+  await form.locator('[name=email]').fill(email)
+  const trap = form.getByLabel('Leave this empty')
+  await expect(trap).toBeHidden()
+  await trap.evaluate((field) => field.setAttribute('value', 'Ada'))
+  const font = await page.locator('h1').evaluate((heading) => getComputedStyle(heading).fontFamily)
+  await form.getByRole('button').click()
+
+  await expect(page.getByRole('heading', { name: 'Nothing was sent yet' })).toHaveCSS('font-family', font)
+  await expect(page.getByText(email)).toBeVisible()
+  await page.getByRole('button').click()
+  await expect(page).toHaveTitle(/^Check your email · /)
+
+  await page.goto(linkTo(await awaitMail(page.request, email, /./), '/offer/'))
+  await expect(page.getByText('Tea & "cake" and <chairs>')).toBeVisible()
+  await page.getByRole('button', { name: 'Confirm and send' }).click()
+  await expect(page).toHaveTitle(/^Thank you/)
+})

@@ -27,6 +27,7 @@ for (const scripts of [true, false]) {
       await page.getByLabel('What should we talk about?').fill(topic)
       await saveSeatButton(page).click()
       await expect(page.getByText('Check your email.')).toBeVisible()
+      await expect(page).toHaveTitle(/^Check your email · A seat by mail/)
       expect((await readEvent(request, event.slug)).going).toBe(0)
 
       const first = await awaitConfirmMail(request, email)
@@ -39,6 +40,7 @@ for (const scripts of [true, false]) {
       await expect(page.getByLabel('Your name')).toHaveValue('Grace')
       await confirmSeat(page)
       await expectSeatSaved(page)
+      await expect(page).toHaveTitle(/^Your seat is saved · Your RSVP/)
 
       const invitation = await awaitSeatMail(request, email)
       const phone = await page.context().newPage()

@@ -139,3 +139,40 @@ test('delivers emails to many guests while the mail server, the worker and the d
   }
   expect(taken.length, 'some arrive twice').toBeGreaterThan(received.size)
 }, 600_000)
+
+test('says on each page that promises an email that the mail server fails, until it works again', async () => {
+  const smtp = await startSmtp()
+  onTestFinished(smtp.close)
+  const folder = await makeSiteFolder('mail-outage-')
+  onTestFinished(() => removeSiteFolder(folder))
+  const database = await OwnDatabase.start(folder)
+  onTestFinished(() => database.stop())
+  const server = new ServerProcess(await freePort(), folder, database.url, { MAIL_URL: smtp.url })
+  onTestFinished(() => server.stop())
+  await server.start()
+
+  const event = meetingRow({ startsAt: new Date(Date.now() + 48 * hour), endsAt: new Date(Date.now() + 49 * hour) })
+  await rowsOf(database.url, ...insertion('Event', event))
+  const eventPath = `/events/${event.slug}`
+  const pages = [
+    eventPath,
+    `${eventPath}?sent=1`,
+    '/sign-in',
+    '/subscribe?said=sent',
+    '/get-involved/volunteer?said=sent',
+  ]
+  const read = async (path: string) => (await fetch(server.url + path)).text()
+  const subscribe = async (email: string) =>
+    (await fetch(`${server.url}/api/subscriptions`, { method: 'POST', body: new URLSearchParams({ email }) })).text()
+  const notice = 'Our emails aren’t going out right now.'
+  for (const path of pages) expect(await read(path)).not.toContain(notice)
+
+  smtp.replies.message = '550 5.4.5 Daily sending quota exceeded'
+  await subscribe('ana@example.org')
+  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).toContain(notice)
+  expect(await read('/sign-in')).toContain('Ask for a new code later.')
+
+  smtp.replies.message = '250 taken'
+  await subscribe('ben@example.org')
+  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).not.toContain(notice)
+}, 300_000)

@@ -2,11 +2,13 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warning.tsx'
 import { ReturnPathField } from '#components/people/return-path-field.tsx'
 import { SignInProviderButtons } from '#components/people/sign-in-provider-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -45,6 +47,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
           ) : (
             <FormErrors failure={draft?.failure} />
           )}
+          <EmailOutageNotice forSignIn />
           <ReturnPathField to={target} />
           <TextInput
             {...field('email')}
@@ -56,6 +59,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
           />
           <SubmitButton wide>{t('Email me a link')}</SubmitButton>
           <p className="text-fine text-muted">{howToJoin(site, hasListedDomain)}</p>
+          <TrapField />
         </form>
       </Card>
       <SignInProviderButtons providers={env().signInProviders} to={target} />

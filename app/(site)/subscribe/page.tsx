@@ -3,8 +3,10 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
@@ -12,8 +14,11 @@ import { currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({
-  title: t('Invite me to future events'),
+export const generateMetadata = async ({ searchParams }: PageProps<'/subscribe'>): Promise<Metadata> => ({
+  title: titleWithResult(
+    (await searchParams).said === 'sent' ? t('Check your email') : null,
+    t('Invite me to future events'),
+  ),
   description: t('An invitation to each event. Organizers may also send its topics, changes or other news.'),
   alternates: { canonical: paths.subscribe() },
 })
@@ -32,6 +37,7 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
         lead={t('An invitation to each event. Organizers may also send its topics, changes or other news.')}
       />
       <Card tone="act" as="section">
+        <EmailOutageNotice className="mb-4" />
         {sent ? (
           <CheckYourEmailNotice
             mailbox={env().mode === 'local' ? paths.localMail() : null}

@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { offerSomething } from '#domains/people/api'
 import { submitOffer } from '#domains/people/offers/commands'
 import { isOfferKind } from '#domains/people/offers/view-forms'
@@ -15,6 +16,7 @@ export const POST = handleForm(
   offerSomething,
   {
     name: 'offer',
+    screen: screenEmailRequest,
     keepsDraftOnSuccess: true,
     back: (_params, { kind, side }) => (isOfferKind(kind) ? paths.getInvolvedAs(kind, { side }) : paths.getInvolved()),
   },

@@ -1,3 +1,4 @@
+import { screenConductReport } from '#app/doubtful-forms'
 import { sendReport } from '#domains/people/api'
 import { submitConductReport } from '#domains/people/conduct-reports'
 import { handleForm } from '#lib/http/handler/handle-form'
@@ -8,7 +9,7 @@ import { ok } from '#lib/result'
 /** Receives a report about a breach of the code of conduct. The sender needs no account. */
 export const POST = handleForm(
   sendReport,
-  { name: 'report', back: () => `${paths.conduct()}#report` },
+  { name: 'report', screen: screenConductReport, back: () => `${paths.conduct()}#report` },
   async ({ address, body }) => {
     const limited = await limitConductReports(address)
     if (!limited.ok) return limited

@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { askForSignIn } from '#domains/people/api'
 import { requestSignIn } from '#domains/people/commands'
 import { hasSignedInBefore } from '#lib/auth/signed-in-before-cookie'
@@ -9,7 +10,7 @@ import { ok } from '#lib/result'
 /** Sends a sign-in email with a link and a code. The answer is the same for every address. */
 export const POST = handleForm(
   askForSignIn,
-  { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },
+  { name: 'sign-in', screen: screenEmailRequest, back: (_params, { to }) => paths.signIn(to) },
   async ({ body, browser, address, request }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

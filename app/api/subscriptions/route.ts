@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { exportSubscribers } from '#domains/export/api'
 import { getSubscribersCsv } from '#domains/export/queries'
 import { subscribe } from '#domains/people/api'
@@ -16,7 +17,7 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   subscribe,
-  { name: 'subscribe', keepsDraftOnSuccess: true, back: () => paths.subscribe() },
+  { name: 'subscribe', screen: screenEmailRequest, keepsDraftOnSuccess: true, back: () => paths.subscribe() },
   async ({ actor, body, address }) => {
     const allowed = await checkFormAddress(actor, body.email)
     if (!allowed.ok) return allowed

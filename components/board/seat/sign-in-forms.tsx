@@ -9,6 +9,7 @@ import { SendButton } from '#components/board/parts/send-button.tsx'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { SignInCodeField } from '#components/people/sign-in-code-field.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -30,6 +31,7 @@ type EmailFormProps = {
 
 export function SignInEmailForm({ email, to, onSent, back }: EmailFormProps): ReactNode {
   const { store } = useBoardLive()
+  const router = useRouter()
   const { busy, fieldErrors, submit } = useSignInForm(async (typed) => {
     const email = String(typed.get('email')).trim()
     const sent = await requestSignInEmail(email, to)
@@ -37,11 +39,14 @@ export function SignInEmailForm({ email, to, onSent, back }: EmailFormProps): Re
 
     store.announce(t('Check your email'))
     onSent({ email, request: sent.request })
+    // The mail server may have begun to fail since the board was opened.
+    router.refresh()
     return null
   })
 
   return (
     <form className="sign-in-form" noValidate onSubmit={submit}>
+      <EmailOutageNotice forSignIn />
       <WhoCanStillJoin />
       <WhichVotesCount />
       <TextInput
@@ -136,6 +141,7 @@ export function SignInCodeForm({ email, request, startOver, back }: CodeFormProp
               email: <strong className="wrap-anywhere">{email}</strong>,
             })}
           </p>
+          <EmailOutageNotice forSignIn />
           <SignInCodeField scope={signInPlace} autoFocus errors={fieldErrors?.code} />
         </>
       )}

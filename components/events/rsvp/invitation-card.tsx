@@ -3,6 +3,7 @@ import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { EmailMyLinkButton } from '#components/events/email-my-link-button.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -70,6 +71,7 @@ export function InvitationCard({
           </TextLink>
         )}
       </div>
+      <EmailOutageNotice />
       <FormErrors failure={draft?.failure} scope="rsvp" />
       {state ? (
         <>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -56,6 +57,7 @@ export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }:
         <SubmitButton variant="secondary" wide>
           {t('Email them a link')}
         </SubmitButton>
+        <TrapField />
       </form>
     </details>
   )

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -36,6 +37,7 @@ export function ResendRsvpLink({ slug, draft, known, open }: Props): ReactNode {
         <SubmitButton variant="secondary" wide>
           {t('Email me the link')}
         </SubmitButton>
+        <TrapField />
       </form>
     </details>
   )

@@ -5,6 +5,7 @@ import { CheckYourEmailNotice } from '#components/people/check-your-email-notice
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -110,6 +111,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         {/* Moderators need no seat, so they don't see the seat count. */}
         {upcoming && !event.moderates ? <SeatAvailability event={event} /> : null}
       </div>
+      {upcoming ? <EmailOutageNotice className="mb-4" /> : null}
       {canResendLink && props.sent === 'link' ? (
         <CheckYourEmailNotice mailbox={props.mailbox} sentTo={props.sentTo} again={paths.rsvpForm(event.slug)}>
           {props.remembered

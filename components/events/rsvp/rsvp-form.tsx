@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -47,6 +48,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
           {event.approves ? ` ${t('An organizer approves each RSVP.')}` : null}
         </p>
       </div>
+      <TrapField />
     </form>
   )
 }

@@ -4,6 +4,7 @@ import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -77,6 +78,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
   return (
     <Card as="section" tone="act" className="flex flex-col gap-4">
       <FormErrors failure={props.draft?.failure} />
+      {props.past ? null : <EmailOutageNotice />}
       <CardBody {...props} />
     </Card>
   )

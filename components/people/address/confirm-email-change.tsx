@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { PageHeader } from '#components/layout/page.tsx'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
@@ -25,6 +26,7 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
       <PageHeader title={title} lead={lead} />
       {link.state === 'open' || link.state === 'waiting' ? (
         <Card tone="act" className="grid gap-4">
+          {link.state === 'waiting' ? <EmailOutageNotice /> : null}
           <form method="post" action={paths.api.addressChange()} className="flex flex-wrap gap-3">
             <input type="hidden" name="token" value={token} />
             {link.state === 'open' ? (

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { SettingsFold } from '#components/people/settings-fold.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
@@ -17,6 +18,7 @@ export function EmailChangeForm({ email, isOrganizer, action }: Props): ReactNod
   return (
     <SettingsFold id="address" title={t('Email address')} summary={email} open={failure !== null}>
       <form action={submit} className="grid max-w-[28rem] gap-5">
+        <EmailOutageNotice />
         <FormErrors failure={failure} scope="address" />
         <TextInput
           key={typed.email}

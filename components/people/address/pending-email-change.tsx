@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -13,6 +14,7 @@ type Props = { change: Waiting; ask: ResendAction; cancel: () => Promise<void> }
 export function PendingEmailChange({ change, ask, cancel: callOff }: Props): ReactNode {
   return (
     <div className="grid max-w-[36rem] gap-5">
+      <EmailOutageNotice />
       <Notice title={nextStepText(change)}>
         <p>
           {change.oldIsGone

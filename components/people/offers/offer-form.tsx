@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { OwnEmailField } from '#components/people/own-email-field.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
@@ -76,6 +77,7 @@ export function OfferForm({ kind, side, topic, draft, own, membersOnly }: Props)
           <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
         </p>
       </div>
+      <TrapField />
     </form>
   )
 }

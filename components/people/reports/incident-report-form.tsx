@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -33,6 +34,7 @@ export function IncidentReportForm({ draft }: { draft: Draft | null }): ReactNod
       <div>
         <SubmitButton>{t('Send report')}</SubmitButton>
       </div>
+      <TrapField />
     </form>
   )
 }

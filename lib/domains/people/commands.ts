@@ -13,6 +13,7 @@ import {
   signInTries,
 } from '#domains/people/person/rules'
 import * as store from '#domains/people/person/store'
+import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { isSignInCodeFor } from '#lib/auth/sign-in-code'
@@ -287,7 +288,10 @@ async function finishSignIn(
   if (!admitted.ok) return admitted
 
   const begun = await beginSession(tx, request, naming, userAgent, now)
-  if (begun.ok) await store.endSignInRequest(tx, request.id, now)
+  if (!begun.ok) return begun
+
+  await store.endSignInRequest(tx, request.id, now)
+  await recordConfirmedRequests(tx, [request.email])
   return begun
 }
 

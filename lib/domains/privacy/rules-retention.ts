@@ -39,7 +39,7 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'A code for your IP address, and one for your account if you’re signed in. Both are made with a secret key and differ for each kind of form.',
+      'A code for your IP address, and one for your account if you’re signed in. Both are made with a secret key and differ for each kind of form. If you ask for a link by email, also a code for that address.',
     ),
     why: tLater('to limit how many requests one address or person can make, without storing who it is'),
     seconds: daySeconds,

@@ -5,7 +5,12 @@ import { type Browser, identifyBrowser } from '#lib/http/browser-identity'
 import { correctAddressPrompt, saveFormDraft } from '#lib/http/form-drafts'
 import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
-import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/response/error-and-redirect-pages'
+import {
+  externalRedirectPage,
+  rateLimitPage,
+  type SentForm,
+  withErrorPage,
+} from '#lib/http/response/error-and-redirect-pages'
 import { problemResponse } from '#lib/http/response/problem-response'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -47,6 +52,23 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
 
 /** If a form is accepted, a browser goes to `to` (via a forwarding page for other sites), and a program gets `json`. */
 export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
+
+/** Decides whether a valid request takes effect: calls `accept`, or answers with a page. `form` is null for JSON. */
+export type FormScreen = (
+  call: { actor: Actor; request: Request; body: unknown; form: SentForm | null },
+  accept: () => Promise<Result<FormResult>>,
+) => Promise<Result<FormResult> | Response>
+
+type Screening<P extends Schema, B extends z.ZodType> = {
+  screen?: FormScreen
+  /** Finds mistakes that the schema can't know. They are shown instead of the page of `screen`. */
+  validate?: (call: FormCall<P, B>) => Promise<Result<unknown>>
+}
+
+const sentFormOf = (request: Request, data: unknown): SentForm => ({
+  action: new URL(request.url).pathname,
+  values: textValues(data),
+})
 
 const textValues = (data: unknown): Record<string, string> =>
   Object.fromEntries(
@@ -123,7 +145,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
 /** Wraps a route for HTML forms and JSON. Forms get a 303, back to the form if rejected. Works without JavaScript. */
 export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   operation: Operation<P, undefined, B>,
-  form: FormSpec<P>,
+  form: FormSpec<P> & Screening<P, B>,
   work: (call: FormCall<P, B>) => Promise<Result<FormResult>>,
 ): Handler {
   if (!operation.form || !operation.body)
@@ -142,14 +164,28 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
   }
 
+  const screenedWork = async (call: FormCall<P, B>, sent: SentForm | null) => {
+    if (!spec.screen) return work(call)
+
+    const done = await spec.screen({ ...call, form: sent }, () => work(call))
+    if (!(done instanceof Response) || !spec.validate) return done
+
+    const valid = await spec.validate(call)
+    return valid.ok ? done : valid
+  }
+
   const answer = async (request: Request, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
     const browser = identifyBrowser(cookie)
     const body = parseIfSchemaGiven(spec.body, data)
     const { address } = requireRequestContext()
     const done = body.ok
-      ? await work({ actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value })
+      ? await screenedWork(
+          { actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value },
+          kind === 'form' ? sentFormOf(request, data) : null,
+        )
       : body
+    if (done instanceof Response) return done
     if (!done.ok)
       return kind === 'json'
         ? problemResponse(done.failure)
@@ -169,7 +205,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const sent = await read(request, context.params)
     if (!sent.ok) return withErrorPage(request, problemResponse(sent.failure))
     const { params, kind, data } = sent.value
-    const again = { action: new URL(request.url).pathname, values: textValues(data) }
+    const again = sentFormOf(request, data)
     return withErrorPage(request, await answer(request, params, kind, data).catch(unexpectedErrorResponse), again)
   }
   return Object.assign(route, { operation: operation as Operation })

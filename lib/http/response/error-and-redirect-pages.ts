@@ -40,7 +40,7 @@ ${body}
 
 const htmlType = 'text/html; charset=utf-8'
 
-function htmlResponse(html: string, headers: Headers, status: number): Response {
+export function htmlResponse(html: string, headers: Headers, status: number): Response {
   headers.set('content-type', htmlType)
   headers.set('cache-control', 'no-store')
   return new Response(html, { status, headers })
@@ -84,14 +84,18 @@ function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean 
 /** A form that can be sent again: its action and its values. */
 export type SentForm = { action: string; values: Record<string, string> }
 
-/** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
-function errorPageHtml(message: string, method: string | undefined, sent?: SentForm): string {
-  const fields = Object.entries(sent?.values ?? {}).map(
+export function hiddenFieldsHtml(values: SentForm['values']): string {
+  const fields = Object.entries(values).map(
     ([name, value]) => `    <input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">\n`,
   )
+  return fields.join('')
+}
+
+/** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
+function errorPageHtml(message: string, method: string | undefined, sent?: SentForm): string {
   const again = `  <p>${escapeHtml(t('What you typed is safe.'))}</p>
   <form method="post" action="${escapeHtml(sent?.action ?? '')}">
-${fields.join('')}    <button>${escapeHtml(t('Send it again'))}</button>
+${hiddenFieldsHtml(sent?.values ?? {})}    <button>${escapeHtml(t('Send it again'))}</button>
   </form>\n`
   const back =
     method === 'POST' ? `  <p>${escapeHtml(t('Go back in your browser: what you typed is still there.'))}</p>\n` : ''

@@ -53,7 +53,8 @@ export function tokenIn(
     | 'feedback'
     | 'undo-series'
     | 'still-meeting'
-    | 'notes-request',
+    | 'notes-request'
+    | 'offer',
 ): string {
   const found = new RegExp(`/${part}/([\\w.%-]+)`).exec(mail?.text ?? '')?.[1]
   if (!found) throw new Error(`No link to /${part} in ${JSON.stringify(mail?.subject)}.`)

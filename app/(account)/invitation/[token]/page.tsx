@@ -1,5 +1,5 @@
 import type { Metadata } from 'next'
-import type { ReactNode } from 'react'
+import { cache, type ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
@@ -9,10 +9,12 @@ import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
+import { rsvpResultText } from '#components/events/rsvp/rsvp-result-text.ts'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { WithList } from '#components/events/with-list.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 import { cx } from '#components/ui/cx.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
@@ -34,7 +36,16 @@ import { statusOf } from '#lib/http/response/problem-response'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ title: t('Your invitation') })
+// Cached, because metadata and page both need it.
+const readLink = cache(async (token: string) => getInvitation(await currentActor(), token))
+
+export async function generateMetadata({ params }: PageProps<'/invitation/[token]'>): Promise<Metadata> {
+  const link = await readLink((await params).token)
+  if (!link.ok || link.value.closed) return { title: t('Your invitation') }
+
+  const declined = link.value.declined ? t('You can’t make it. Thanks for telling us.') : null
+  return { title: titleWithResult(rsvpResultText(link.value.state) ?? declined, t('Your invitation')) }
+}
 
 /** The page behind “Save my seat” in an invitation email. Opening it saves nothing; only its form does (rule 5). */
 export default async function InvitationPage({
@@ -44,7 +55,7 @@ export default async function InvitationPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const found = await getInvitation(actor, token)
+  const found = await readLink(token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
 
   const { email, state, declined, givesSeat } = found.value

@@ -1,9 +1,11 @@
 import type { Metadata } from 'next'
-import type { ReactNode } from 'react'
+import { cache, type ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
@@ -16,7 +18,13 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ title: t('Get the notes by email') })
+// Cached, because metadata and page both need it.
+const readLink = cache(getNotesRequestPageData)
+
+export async function generateMetadata({ params }: PageProps<'/notes-request/[token]'>): Promise<Metadata> {
+  const link = await readLink((await params).token)
+  return { title: titleWithResult(link?.confirmed ? t('You’re all set.') : null, t('Get the notes by email')) }
+}
 
 /** Asks to confirm a request for an event's notes by email. Opening the page changes nothing (rule 5). */
 export default async function NotesRequestPage({
@@ -25,7 +33,7 @@ export default async function NotesRequestPage({
 }: PageProps<'/notes-request/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getNotesRequestPageData(token)
+  const link = await readLink(token)
   if (!link)
     return brokenLinkPage({
       lead: t('Links work for 7 days. You can read published notes on the event’s page.'),
@@ -47,6 +55,7 @@ export default async function NotesRequestPage({
     <Page width="narrow">
       <PageHeader title={t('Get the notes by email')} kicker={event.title} />
       <Card tone="act" as="section" className="grid gap-5">
+        <EmailOutageNotice />
         <FormErrors failure={draft?.failure} />
         {confirmed ? (
           <>

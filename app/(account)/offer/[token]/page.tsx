@@ -1,9 +1,11 @@
 import type { Metadata } from 'next'
-import type { ReactNode } from 'react'
+import { cache, type ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { OfferDetails } from '#components/people/offers/offer-details.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
@@ -16,13 +18,19 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ title: t('Your offer') })
+// Cached, because metadata and page both need it.
+const readLink = cache(getOfferConfirmationPageData)
+
+export async function generateMetadata({ params }: PageProps<'/offer/[token]'>): Promise<Metadata> {
+  const link = await readLink((await params).token)
+  return { title: titleWithResult(link?.done ? t('Thank you. The organizers have it.') : null, t('Your offer')) }
+}
 
 /** Asks to confirm an offer to help before it goes to the organizers. Opening the page changes nothing (rule 5). */
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const offer = await getOfferConfirmationPageData(token)
+  const offer = await readLink(token)
   if (!offer)
     return brokenLinkPage({
       lead: t('Links work for 7 days, and part of this one may be missing. You can send your offer again.'),
@@ -35,6 +43,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
     <Page width="narrow">
       <PageHeader kicker={t('Your offer')} title={offerFormFor(kind, answers).title} />
       <Card tone="act" as="section" className="flex flex-col gap-6">
+        <EmailOutageNotice />
         <FormErrors failure={draft?.failure} />
         {done ? (
           <Notice tone="success" title={t('Thank you. The organizers have it.')}>

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next'
-import type { ReactNode } from 'react'
+import { cache, type ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
@@ -10,7 +10,9 @@ import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/l
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { RsvpPageMessages } from '#components/events/rsvp/rsvp-page-messages.tsx'
+import { rsvpResultText } from '#components/events/rsvp/rsvp-result-text.ts'
 import { Page } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
 import { rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
@@ -26,7 +28,14 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { loadRsvpPage, type RsvpPageData } from './load-rsvp-page.ts'
 
-export const generateMetadata = (): Metadata => ({ title: t('Your RSVP') })
+// Cached, because metadata and page both need it.
+const readLink = cache(async (token: string) => getRsvpLinkPageData(await currentActor(), token))
+
+export async function generateMetadata({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<Metadata> {
+  const link = await readLink((await params).token)
+  const result = link.ok && (await searchParams).done ? rsvpResultText(link.value.state) : null
+  return { title: titleWithResult(result, t('Your RSVP')) }
+}
 
 /** The page behind the link in an RSVP email. Opening it changes nothing; only its buttons do (rule 5). */
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
@@ -35,7 +44,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const query = await searchParams
   const actor = await currentActor()
 
-  const found = await getRsvpLinkPageData(actor, token)
+  const found = await readLink(token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
 
   const event = await withLoadablePictures(actor, found.value.event)

@@ -5,6 +5,7 @@ import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
 import { SignInCodeField } from '#components/people/sign-in-code-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -65,6 +66,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
       />
       <Card tone="act">
         <form method="post" action={paths.api.signInCode()} className="grid gap-5">
+          <EmailOutageNotice forSignIn />
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="request" value={String(request)} />
           <SignInCodeField errors={draft?.failure.fields?.code} />

@@ -1,10 +1,12 @@
 import type { Metadata } from 'next'
-import type { ReactNode } from 'react'
+import { cache, type ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { NextEventOffer } from '#components/events/rsvp/next-event-offer.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
@@ -20,7 +22,15 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-export const generateMetadata = (): Metadata => ({ title: t('Confirm your subscription') })
+// Cached, because metadata and page both need it.
+const readLink = cache(getSubscribePageData)
+
+export async function generateMetadata({ params }: PageProps<'/subscribe/[token]'>): Promise<Metadata> {
+  const link = await readLink((await params).token)
+  if (!link?.unsubscribe) return { title: t('Confirm your subscription') }
+
+  return { title: titleWithResult(t('You’re on the list.'), t('Invitations to future events')) }
+}
 
 /** Asks to confirm a subscription to future events. Opening the page changes nothing (rule 5). */
 export default async function ConfirmPage({
@@ -30,7 +40,7 @@ export default async function ConfirmPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const [link, site] = await Promise.all([getSubscribePageData(token), currentSite()])
+  const [link, site] = await Promise.all([readLink(token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: t('Links work for 7 days. Sign up again to get a new one.'),
@@ -45,6 +55,7 @@ export default async function ConfirmPage({
     <Page width="narrow">
       <PageHeader title={t('Invitations to future events')} kicker={site.name} />
       <Card tone="act" as="section" className="grid gap-5">
+        <EmailOutageNotice />
         <FormErrors failure={draft?.failure} />
         {link.unsubscribe ? (
           <>

@@ -8,20 +8,21 @@ import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
+import { rsvpResultText } from '#components/events/rsvp/rsvp-result-text.ts'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
+import { escapeTitle, titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { LoadWhenIdle } from '#components/ui/prefetch/load-when-idle.tsx'
 import { getEvent } from '#domains/events/pages/queries'
 import { isPublicEvent } from '#domains/events/rules-status'
-import { notesReplaceEventPage } from '#domains/events/view'
+import { type EventPageView, notesReplaceEventPage } from '#domains/events/view'
 import { currentSite } from '#domains/site/cached-settings'
 import { env } from '#lib/env'
-import { boardPageFiles } from '#lib/http/board-page-files'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
+import { boardPageFiles } from '#lib/http/page-files'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cancelSeat, publishDraft, saveSeat, undoCancel } from './actions.ts'
@@ -102,15 +103,25 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   )
 }
 
-export async function generateMetadata({ params }: Props): Promise<Metadata> {
+export async function generateMetadata({ params, searchParams }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
   if (!event) return { title: t('Not found') }
 
   const metadata = {
-    title: escapeTitle(event.title),
+    title: titleWithResult(formResultOf(event, await searchParams), escapeTitle(event.title)),
     alternates: { canonical: paths.event(event.slug) },
   }
   if (!isPublicEvent(event)) return { ...metadata, robots: { index: false } }
 
   return { ...metadata, ...eventLinkPreviewOf(await currentSite(), event) }
+}
+
+function formResultOf(
+  { mine }: Pick<EventPageView, 'mine'>,
+  { sent, said }: Awaited<Props['searchParams']>,
+): string | null {
+  if (said === 'later') return t('Nothing changed.')
+  if (sent) return sent === 'other' ? t('We’ve emailed them a link.') : t('Check your email')
+
+  return said ? rsvpResultText(mine?.state) : null
 }

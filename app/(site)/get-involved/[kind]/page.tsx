@@ -2,10 +2,12 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
 import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-talk.tsx'
 import { ConfirmOfferByEmailNotice, OfferReceivedNotice } from '#components/people/offers/offer-submitted-notices.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isOfferKind, isTalkRequestForm, offerFormFor } from '#domains/people/offers/view-forms'
 import { currentSite } from '#domains/site/cached-settings'
@@ -19,7 +21,12 @@ type Props = PageProps<'/get-involved/[kind]'>
 
 export async function generateMetadata({ params, searchParams }: Props): Promise<Metadata> {
   const { kind } = await params
-  return { title: isOfferKind(kind) ? offerFormFor(kind, await searchParams).title : t('Not found') }
+  if (!isOfferKind(kind)) return { title: t('Not found') }
+
+  const asked = await searchParams
+  return {
+    title: titleWithResult(asked.said === 'sent' ? t('Check your email') : null, offerFormFor(kind, asked).title),
+  }
 }
 
 export default async function OfferPage({ params, searchParams }: Props): Promise<ReactNode> {
@@ -35,6 +42,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   return (
     <Page width="text">
       <PageHeader kicker={t('Get involved')} title={title} lead={lead} />
+      <EmailOutageNotice className="mb-4" />
       {said === 'sent' ? (
         <ConfirmOfferByEmailNotice kind={kind} side={side} mailbox={mailbox} sentTo={await currentSentForm('offer')} />
       ) : null}

@@ -17,6 +17,7 @@ import { findRsvps } from '#domains/events/store'
 import { personBlockedError } from '#domains/people/person/rules'
 import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#domains/people/person/store'
 import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
+import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { Person, Rsvp, RsvpRequest } from '#lib/db/generated/client'
@@ -166,6 +167,10 @@ async function seatGuests(
 
   const confirmed = admitted.value.map(({ attempt, rsvpId }) => ({ requestId: attempt.request.id, rsvpId }))
   await markRsvpRequestsConfirmed(tx, confirmed, seats.now)
+  await recordConfirmedRequests(
+    tx,
+    attempts.map(({ email }) => email),
+  )
 
   return ok(admitted.value.map(({ attempt, isNew }) => ({ ...attempt, isFirstRsvp: isNew })))
 }

@@ -38,7 +38,7 @@ import { personBlockedError } from '#domains/people/person/rules'
 import { lockPerson } from '#domains/people/person/store'
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { newId } from '#lib/ids'
@@ -47,46 +47,55 @@ import { t } from '#lib/translation/t'
 import { type NameChoiceInput, saveNameChoice } from './name-choice.ts'
 import { cancelRsvpRow, createRsvpRequest, findRsvpLink, queuedAtForFrontOfWaitlist, type RsvpLink } from './store.ts'
 
-/** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
-export async function requestRsvp(
+type RsvpRequestInput = AnswerFields & {
+  name: string
+  email: string
+  topic?: string | undefined
+  mode?: SeatMode | undefined
+  plusOnes?: number | undefined
+  subscribe?: boolean | undefined
+}
+
+/** Checks an RSVP form against its event, and returns the request to store. */
+export async function checkRsvpRequest(
   slug: string,
-  input: AnswerFields & {
-    name: string
-    email: string
-    topic?: string | undefined
-    mode?: SeatMode | undefined
-    plusOnes?: number | undefined
-    subscribe?: boolean | undefined
-  },
-): Promise<Result<null>> {
+  input: RsvpRequestInput,
+): Promise<Result<Parameters<typeof createRsvpRequest>[1]>> {
   const event = await store.findEventBySlug(slug)
   if (!event) return noSuchEvent()
 
+  const now = await readDatabaseTime(db())
+  const open = checkEventAcceptsRsvps(event, now)
+  if (!open.ok) return open
+  const inTime = checkRsvpDeadline(event, now)
+  if (!inTime.ok) return inTime
+
+  const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = input
+  const allowed = checkPlusOnes(event, plusOnes)
+  if (!allowed.ok) return allowed
+  const answers = didFormShowQuestions(input) ? checkRsvpAnswers(questionsOf(event), input) : ok(null)
+  if (!answers.ok) return answers
+
+  return ok({
+    eventId: event.id,
+    name,
+    email,
+    topic,
+    mode,
+    plusOnes,
+    subscribe,
+    ...(answers.value && { answers: answers.value }),
+  })
+}
+
+/** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
+export async function requestRsvp(slug: string, input: RsvpRequestInput): Promise<Result<null>> {
+  const request = await checkRsvpRequest(slug, input)
+  if (!request.ok) return request
+
   return transaction(async (tx) => {
-    const now = await readDatabaseTime(tx)
-    const open = checkEventAcceptsRsvps(event, now)
-    if (!open.ok) return open
-    const inTime = checkRsvpDeadline(event, now)
-    if (!inTime.ok) return inTime
-
-    const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = input
-    const allowed = checkPlusOnes(event, plusOnes)
-    if (!allowed.ok) return allowed
-    const answers = didFormShowQuestions(input) ? checkRsvpAnswers(questionsOf(event), input) : ok(null)
-    if (!answers.ok) return answers
-
-    const request = {
-      eventId: event.id,
-      name,
-      email,
-      topic,
-      mode,
-      plusOnes,
-      subscribe,
-      ...(answers.value && { answers: answers.value }),
-    }
-    const requestId = await createRsvpRequest(tx, request)
-    await enqueueMail(tx, { kind: 'rsvp-request', to: email, payload: { requestId }, limit: 'request' })
+    const requestId = await createRsvpRequest(tx, request.value)
+    await enqueueMail(tx, { kind: 'rsvp-request', to: input.email, payload: { requestId }, limit: 'request' })
 
     return ok(null)
   })

@@ -15,6 +15,7 @@ import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
+import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import type { Member } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -79,6 +80,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
 
     await applyNotesRequest(tx, request, now)
+    await recordConfirmedRequests(tx, [request.email])
     return ok(null)
   })
 }

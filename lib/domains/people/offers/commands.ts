@@ -3,6 +3,7 @@ import { listOrganizerEmails } from '#domains/people/manage/store'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { findPersonByEmail, lockPerson } from '#domains/people/person/store'
+import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -60,6 +61,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     const admitted = await checkMayJoin(tx, offer.email)
     if (!admitted.ok) return admitted
     await store.markOfferConfirmed(tx, offer.id, now)
+    await recordConfirmedRequests(tx, [offer.email])
     await notifyOrganizers(tx, offer.id)
     return ok({ kind })
   })

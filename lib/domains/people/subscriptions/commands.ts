@@ -2,6 +2,7 @@ import { enqueueMail } from '#domains/mail/outbox'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
+import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { checkToken, readToken } from '#lib/auth/token'
@@ -67,6 +68,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request
     await subscribeConfirmedEmail(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
+    await recordConfirmedRequests(tx, [email])
     return ok(null)
   })
 }

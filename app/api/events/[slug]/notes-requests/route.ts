@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { askForNotes } from '#domains/notes/emails/api'
 import { requestNotesAsMember, requestNotesByEmail } from '#domains/notes/emails/email-requests'
 import { checkFormAddress } from '#domains/people/person/membership'
@@ -13,7 +14,12 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   askForNotes,
-  { name: 'notes-request', keepsDraftOnSuccess: true, back: ({ slug }) => paths.askForNotes(slug) },
+  {
+    name: 'notes-request',
+    screen: screenEmailRequest,
+    keepsDraftOnSuccess: true,
+    back: ({ slug }) => paths.askForNotes(slug),
+  },
   async ({ actor, params, body, address }) => {
     const allowed = await checkFormAddress(actor, body.email)
     if (!allowed.ok) return allowed

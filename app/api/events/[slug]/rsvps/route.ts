@@ -1,5 +1,6 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { askForSeat } from '#domains/events/pages/api'
-import { requestRsvp } from '#domains/events/rsvp/commands'
+import { checkRsvpRequest, requestRsvp } from '#domains/events/rsvp/commands'
 import { checkFormAddress } from '#domains/people/person/membership'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
@@ -14,6 +15,8 @@ export const POST = handleForm(
   askForSeat,
   {
     name: 'rsvp',
+    screen: screenEmailRequest,
+    validate: ({ params, body }) => checkRsvpRequest(params.slug, body),
     keepsDraftOnSuccess: true,
     back: ({ slug }) => paths.event(slug),
   },

@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { askForLink } from '#domains/events/pages/api'
 import { resendRsvpLink } from '#domains/events/rsvp/resend-link'
 import { handleForm } from '#lib/http/handler/handle-form'
@@ -8,7 +9,12 @@ import { ok } from '#lib/result'
 /** Emails the link of an RSVP again. The answer is the same for every address, so it does not tell who has an RSVP. */
 export const POST = handleForm(
   askForLink,
-  { name: 'rsvp-again', keepsDraftOnSuccess: true, back: ({ slug }) => paths.rsvpForm(slug) },
+  {
+    name: 'rsvp-again',
+    screen: screenEmailRequest,
+    keepsDraftOnSuccess: true,
+    back: ({ slug }) => paths.rsvpForm(slug),
+  },
   async ({ params, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

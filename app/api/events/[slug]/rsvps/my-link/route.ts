@@ -1,3 +1,4 @@
+import { screenEmailRequest } from '#app/doubtful-forms'
 import { askForRememberedLink } from '#domains/events/invitations/api'
 import { getEvent } from '#domains/events/pages/queries'
 import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
@@ -11,7 +12,7 @@ import { ok } from '#lib/result'
 /** “Email me my link” for a remembered guest. Their address stays off the page, since others may use the same browser. */
 export const POST = handleForm(
   askForRememberedLink,
-  { name: 'rsvp-again', back: ({ slug }) => paths.rsvpForm(slug) },
+  { name: 'rsvp-again', screen: screenEmailRequest, back: ({ slug }) => paths.rsvpForm(slug) },
   async ({ actor, params: { slug }, request, address }) => {
     const event = await getEvent(actor, slug)
     if (!event) return noSuchEvent()

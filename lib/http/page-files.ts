@@ -12,6 +12,7 @@ const manifestSchema = z.object({
 })
 
 let files: string[] | undefined
+let stylesheets: string[] | undefined
 
 /** The scripts and stylesheets below /_next/ that a board needs beyond those of every page. None in development. */
 export function boardPageFiles(): readonly string[] {
@@ -20,6 +21,15 @@ export function boardPageFiles(): readonly string[] {
 
   files ??= readBoardPageFiles(build)
   return files
+}
+
+/** The stylesheets below /_next/ that every page has. None in development. */
+export function siteStylesheets(): readonly string[] {
+  const build = process.env.QUORUM_BUILD
+  if (!build) return []
+
+  stylesheets ??= (readManifest(build).entryCSSFiles['[project]/app/layout'] ?? []).map(({ path }) => path)
+  return stylesheets
 }
 
 function readBoardPageFiles(build: string): string[] {

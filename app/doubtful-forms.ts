@@ -1,0 +1,55 @@
+import { trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { recordUnconfirmedRequest } from '#domains/site/unconfirmed-requests'
+import { isOwnEmail } from '#lib/auth/actor'
+import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
+import type { FormScreen } from '#lib/http/handler/handle-form'
+import type { SentForm } from '#lib/http/response/error-and-redirect-pages'
+import { newId } from '#lib/ids'
+import { hourMs } from '#lib/time/lengths'
+import { oneMorePressPage } from './one-more-press-page.ts'
+
+// A doubtful form has no effect until its sender presses one more button, which programs that fill in any form don't do.
+
+const tokenFieldName = 'pressToken'
+
+/** For every form with which a stranger causes an email. JSON counts too, but is never doubtful. */
+export const screenEmailRequest: FormScreen = async ({ actor, request, body, form }, accept) => {
+  const { email = null } = body as { email?: string }
+  if (email && isOwnEmail(actor, email)) return accept()
+
+  const state = form && stateOf(form)
+  const recorded =
+    state === 'doubtful' ? null : await recordUnconfirmedRequest(email, { onlyBelowLimit: state === 'first-press' })
+  if (form && !recorded) return oneMorePressPage(request, withToken(form), email)
+
+  const done = await accept()
+  if (!done.ok) await recorded?.undo()
+  return done
+}
+
+/** A conduct report has only the trap. It isn't counted, and nothing here depends on who sends it. */
+export const screenConductReport: FormScreen = async ({ request, form }, accept) =>
+  form && stateOf(form) === 'doubtful' ? oneMorePressPage(request, withToken(form), null) : accept()
+
+function stateOf(form: SentForm): 'first-press' | 'second-press' | 'doubtful' {
+  const text = form.values[tokenFieldName]
+  if (text === undefined) return form.values[trapFieldName] ? 'doubtful' : 'first-press'
+
+  const token = readToken(text)
+  return token && checkToken(token, tokenScopeOf(form), new Date()) === 'good' ? 'second-press' : 'doubtful'
+}
+
+function withToken(form: SentForm): SentForm {
+  const token = makeToken(newId(), new Date(Date.now() + hourMs), tokenScopeOf(form))
+  return { ...form, values: { ...Object.fromEntries(typedFieldsOf(form)), [tokenFieldName]: token } }
+}
+
+/** A token fits one form with these values. Browsers rewrite the line breaks in a hidden field. */
+function tokenScopeOf(form: SentForm): TokenScope {
+  const fields = typedFieldsOf(form).map(([name, value]) => [name, value.replace(/\r\n?/g, '\n')])
+  return { purpose: 'one-more-press', subject: JSON.stringify([form.action, fields.sort()]), generation: 0 }
+}
+
+function typedFieldsOf({ values }: SentForm): [string, string][] {
+  return Object.entries(values).filter(([name]) => name !== trapFieldName && name !== tokenFieldName)
+}

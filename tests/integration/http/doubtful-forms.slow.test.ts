@@ -1,0 +1,161 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { POST as askForNotes } from '#app/api/events/[slug]/notes-requests/route'
+import { POST as askForLink } from '#app/api/events/[slug]/rsvps/link/route'
+import { POST as askForMyLink } from '#app/api/events/[slug]/rsvps/my-link/route'
+import { POST as rsvp } from '#app/api/events/[slug]/rsvps/route'
+import { POST as confirmNotes } from '#app/api/notes-requests/[token]/route'
+import { POST as confirmOffer } from '#app/api/offers/[token]/route'
+import { POST as offer } from '#app/api/offers/route'
+import { POST as report } from '#app/api/reports/route'
+import { POST as confirmRsvp } from '#app/api/rsvps/[token]/route'
+import { POST as confirmSignIn } from '#app/api/sign-in/link/route'
+import { POST as signIn } from '#app/api/sign-in/route'
+import { POST as confirmSubscription } from '#app/api/subscriptions/[token]/route'
+import { POST as subscribe } from '#app/api/subscriptions/route'
+import { saveEmailsPerDay } from '#domains/site/emails-per-day'
+import { maxUnconfirmedRequests, trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { createSite } from '#domains/site/store'
+import { sessionCookie } from '#lib/auth/session'
+import { db } from '#lib/db/client'
+import { env, setEnv } from '#lib/env'
+import { hiddenFieldsIn, postForm, postFormAsPerson } from '#tests/integration/support/forms'
+import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
+import { aMember, anEvent, day, hour } from '#tests/support/community/factories'
+import { closeSite } from '#tests/support/community/members-only'
+import { fingerprint } from '#tests/support/database/dump'
+
+const local = env()
+const email = 'ana@example.org'
+const typed = { email, name: 'Ana', kind: 'volunteer', help: 'Tea' }
+const trap = { [trapFieldName]: 'Cheap watches' }
+
+beforeEach(() => setEnv({ ...local, mode: 'production' }))
+
+afterEach(() => {
+  setEnv(local)
+  vi.useRealTimers()
+})
+
+async function allowOneUnconfirmed(): Promise<void> {
+  await createSite(db(), { name: 'Systems Club', stage: 'ready' })
+  await saveEmailsPerDay(db(), 10)
+}
+
+const isNextFormDoubtful = async () => (await postForm(subscribe, { email: 'next@example.org' })).status === 200
+const atAnEvent = async () => ({ params: { slug: (await anEvent()).slug } })
+
+describe.each(Object.entries({ rsvp, subscribe, signIn, offer, askForNotes, askForLink }))('%s', (_name, route) => {
+  it('stores nothing with a filled trap, until one more press', async () => {
+    const options = await atAnEvent()
+    const before = await fingerprint(local.databaseUrl)
+
+    const page = await (await postForm(route, { ...typed, ...trap }, options)).text()
+    expect(page).toContain('<title>Nothing was sent yet')
+    expect(page).toContain(`>${email}</bdi>`)
+    expect(page.match(/<button/g)).toHaveLength(1)
+    expect(await fingerprint(local.databaseUrl)).toEqual(before)
+
+    expect((await postForm(route, hiddenFieldsIn(page), options)).status).toBe(303)
+    expect(await outbox()).toMatchObject([{ recipient: email }])
+  })
+
+  it('counts JSON, but answers it as usual', async () => {
+    await allowOneUnconfirmed()
+    const options = await atAnEvent()
+
+    for (const values of [typed, { ...typed, ...trap }])
+      expect((await postForm(route, values, { ...options, asJson: true })).status).toBe(202)
+    expect((await postForm(route, typed, options)).status).toBe(200)
+    expect((await postFormAsPerson(route, typed, options)).status).toBe(303)
+    expect(await outbox()).toHaveLength(3)
+  })
+})
+
+it.each([
+  ['rsvp', rsvp, confirmRsvp],
+  ['subscribe', subscribe, confirmSubscription],
+  ['sign-in/link', signIn, confirmSignIn],
+  ['offer', offer, confirmOffer],
+  ['notes-request', askForNotes, confirmNotes],
+] as const)('stops counting a request that is confirmed at /%s', async (part, ask, confirm) => {
+  await allowOneUnconfirmed()
+  await postForm(ask, { ...typed, email: 'Ana@Example.org' }, await atAnEvent())
+  expect(await isNextFormDoubtful()).toBe(true)
+
+  setEnv(local)
+  await deliver()
+  const token = tokenIn((await mailbox(email))[0], part)
+  setEnv({ ...local, mode: 'production' })
+
+  await postForm(confirm, { action: 'confirm', token, name: 'Ana' }, { params: { token } })
+  expect(await isNextFormDoubtful()).toBe(false)
+})
+
+it('allows 25 unconfirmed requests, or a tenth of a day’s emails', () => {
+  expect([null, 3000, 100, 95, 5].map(maxUnconfirmedRequests)).toEqual([25, 25, 10, 10, 1])
+})
+
+it('takes 25 of 40 forms that arrive together, and more a day later', async () => {
+  await Promise.all(Array.from({ length: 40 }, (_, at) => postForm(subscribe, { email: `junk${at}@example.org` })))
+  expect(await outbox()).toHaveLength(25)
+
+  await db().rateLimit.updateMany({ data: { expire: { decrement: day - hour } } })
+  expect(await isNextFormDoubtful()).toBe(true)
+  await db().rateLimit.updateMany({ data: { expire: { decrement: hour } } })
+  expect(await isNextFormDoubtful()).toBe(false)
+})
+
+it('counts a stranger’s sign-in on a site for members only, though no email leaves', async () => {
+  await closeSite()
+  await saveEmailsPerDay(db(), 10)
+  await postForm(signIn, { email })
+  await deliver()
+
+  expect(await outbox()).toMatchObject([{ sentAt: null }])
+  expect((await postForm(signIn, { email })).status).toBe(200)
+})
+
+it('counts no refused form, report or member’s own address, and nothing in local mode', async () => {
+  await allowOneUnconfirmed()
+  const [cookie = ''] = (await sessionCookie((await aMember('Ana')).sessionId)).split(';')
+
+  await postForm(rsvp, typed, { params: { slug: 'missing' } })
+  await postForm(report, { what: 'Someone shouted.' })
+  await postForm(offer, typed, { cookie })
+  setEnv(local)
+  expect([await isNextFormDoubtful(), await isNextFormDoubtful()]).toEqual([false, false])
+
+  setEnv({ ...local, mode: 'production' })
+  expect([await isNextFormDoubtful(), await isNextFormDoubtful()]).toEqual([false, true])
+  expect((await postForm(report, { what: 'Someone shouted.' })).status).toBe(303)
+  expect((await postForm(askForMyLink, {}, await atAnEvent())).status).toBe(200)
+})
+
+it.each([{ email: 'ana' }, { plusOnes: '1' }])('shows the mistake in %o before it asks for a press', async (wrong) => {
+  const answer = await postForm(rsvp, { ...typed, ...trap, ...wrong }, await atAnEvent())
+  expect(answer.headers.get('location')).toContain('?draft=')
+})
+
+it('asks again if the token has expired, or is for other values or another form', async () => {
+  const fields = hiddenFieldsIn(await (await postForm(subscribe, { email, ...trap })).text())
+  expect((await postForm(subscribe, { ...fields, email: 'ben@example.org' })).status).toBe(200)
+  expect((await postForm(subscribe, { ...fields, pressToken: 'x' })).status).toBe(200)
+  expect((await postForm(signIn, fields)).status).toBe(200)
+
+  vi.setSystemTime(Date.now() + hour)
+  expect((await postForm(subscribe, fields)).status).toBe(200)
+  expect(await outbox()).toEqual([])
+
+  await postFormAsPerson(subscribe, fields)
+  expect(await outbox()).toMatchObject([{ recipient: email }])
+})
+
+it('keeps the lines and signs of a report, whose page sets no cookie', async () => {
+  const what = 'He said "<b>go</b>" &amp; left.\n\nThat\'s all.'
+  const answer = await postForm(report, { what, ...trap })
+  expect(answer.headers.getSetCookie()).toEqual([])
+  expect(await db().report.count()).toBe(0)
+
+  await postForm(report, hiddenFieldsIn(await answer.text()))
+  expect(await db().report.findMany()).toMatchObject([{ what }])
+})
