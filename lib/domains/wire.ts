@@ -12,6 +12,7 @@ import { announcementMails } from '#domains/events/invitations/mail'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
 import { queueMessageMails } from '#domains/events/messages/commands'
 import { messageMails } from '#domains/events/messages/mail'
+import { listHeldMailsToNewGuests } from '#domains/events/messages/store-waiting'
 import { seatRegulars } from '#domains/events/regulars/commands'
 import { sendDueInvitationsAndReminders } from '#domains/events/reminders/commands'
 import { reminderMails } from '#domains/events/reminders/mail'
@@ -85,7 +86,7 @@ export const mailTemplates: MailTemplates = {
 /** The function for each job task. This is the only place that connects domain code to the job queue. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
-  'release-mails': () => releaseHeldMails(),
+  'release-mails': () => releaseHeldMails(listHeldMailsToNewGuests),
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'close-boards-left-open': () => closeBoardsLeftOpen(),

@@ -226,7 +226,6 @@ const laterGuest = inOrder(
   messages.writeToSeated,
   guests.giveUpSeat,
   messages.takeOff,
-  messages.writeOnSmallPlan,
   messages.writeToSeated,
   maybe(organizer.move),
 )
@@ -310,6 +309,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     longMeeting,
     inOrder(breaks.takeBreak, breaks.resume, breaks.didNotHappen, breaks.fallSilent),
     inOrder(breaks.resume, following.stopOneSeries, series.meetTwiceAMonth, breaks.planBreak, breaks.resume),
+    inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -83,7 +83,11 @@ export async function joinByNameFirst(scene: LinkScene): Promise<boolean> {
 function mustAdmit({ world, user, event }: LinkScene): boolean {
   const meeting = meetingOf(world, event)
   if (event.status !== 'published' || (isClosed(event) && !tookPart(meeting, user.name))) return false
-  return hasSeat(user, event) || !(meeting.chathamHouse && meeting.opened.has(user.name))
+  if (hasSeat(user, event)) return true
+
+  // A board that limits who can join asks a new browser to sign in.
+  const admitsAnyone = (event.board?.admission ?? 'guests') === 'guests'
+  return admitsAnyone && !(meeting.chathamHouse && meeting.opened.has(user.name))
 }
 
 /** Why this browser must not get the seat, or null. */

@@ -5,6 +5,7 @@ import { messageBody } from '#domains/events/messages/schema'
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { fail } from '#lib/result'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
 import { isOver, labelOf, type StoredEvent } from '#tests/season/world'
@@ -77,6 +78,6 @@ export const writeOnSmallPlan = userStep(
     const tried = (await mails()).filter(({ recipient, attempts }) => held.includes(recipient) && attempts > 0)
     if (tried.length !== (stops ? 0 : held.length))
       throw new Breach('Daily limit: what waited goes out, unless it was stopped', labelOf(event))
-    return sent
+    return held.length > 0 || !sent.ok ? sent : fail('conflict', 'nothing-held', 'No email had to wait.')
   },
 )

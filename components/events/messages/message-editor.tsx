@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
+import { DeliveryStatusPoller } from '#components/mail/delivery-status-poller.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -10,6 +11,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { MessageView } from '#domains/events/messages/queries'
 import { forecastSentencesOf, waitingForLimitText } from '#domains/mail/rules-daily-limit'
+import { paths } from '#lib/paths'
 import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { LinkedInPost } from './linkedin-post.tsx'
@@ -79,6 +81,9 @@ export function MessageEditor({
       {outcome ? (
         <Section title={state === 'sent' ? t('Who got it') : t('Sending')}>
           <MessageDeliveryStatus eventId={event?.id ?? null} id={id} outcome={outcome} />
+          {state === 'sending' && waiting === 0 ? (
+            <DeliveryStatusPoller href={paths.organizeMessage(event?.id ?? null, id)} />
+          ) : null}
         </Section>
       ) : null}
       {saved ? (

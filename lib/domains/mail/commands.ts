@@ -31,7 +31,10 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
   })
 }
 
-/** Sends all failed emails again as `resendMail` does, except to addresses that don't work. It is safe to call twice. */
+/**
+ * Sends all failed emails again, except to addresses that don't work. Unlike a single resent email, those to the list wait
+ * for the daily limit. It is safe to call twice.
+ */
 export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {

@@ -20,20 +20,35 @@ import {
   type PlannedMails,
   type SendingForecast,
 } from './rules-daily-limit.ts'
-import { countDailyMails, holdQueuedListMails, lockHeldMails, markNextMailsReleased } from './store-held.ts'
+import {
+  countDailyMails,
+  holdQueuedListMails,
+  listNextHeldMails,
+  lockHeldMails,
+  markMailsReleased,
+} from './store-held.ts'
 
 // With Emails a day, an email to the list is saved as held, without a job. So it uses no attempt, and is no outage.
 // `releaseHeldMails` gives it its job when the day has room.
 
-/** The job `release-mails`. Idempotent, also with two workers. */
-export async function releaseHeldMails(): Promise<void> {
+/**
+ * The job `release-mails`. Idempotent, also with two workers.
+ * @param listExempt - finds the ids of held emails that may no longer wait, even on a day without room
+ */
+export async function releaseHeldMails(listExempt: (tx: Tx) => Promise<string[]>): Promise<void> {
   await transaction(async (tx) => {
     await lockHeldMails(tx)
+    await release(tx, await listExempt(tx))
 
     const backlog = await readListBacklog(tx)
-    const room = backlog ? backlog.share - backlog.used : (await countDailyMails(tx)).held
-    if (room > 0) await enqueueSendJobs(tx, await markNextMailsReleased(tx, room), { bulk: true })
+    const room = backlog && Math.max(0, backlog.share - backlog.used)
+    await release(tx, await listNextHeldMails(tx, room))
   })
+}
+
+async function release(tx: Tx, ids: readonly string[]): Promise<void> {
+  await markMailsReleased(tx, ids)
+  await enqueueSendJobs(tx, ids, { bulk: true })
 }
 
 /** Null without a limit. */

@@ -26,6 +26,8 @@ function isFaultOfServer({ cause, command, recipients }: Refusals): boolean {
   return isUnclear && recipients >= manyRecipients
 }
 
+const queuedAt = Prisma.sql`coalesce("releasedAt", "createdAt")`
+
 /** Starts from the failed jobs, so that a healthy site reads hardly any emails. */
 async function readLatestRefusals(): Promise<Refusals[]> {
   // These go only to known addresses. If their failure counted at once, the form's answer would tell which are known.
@@ -35,13 +37,13 @@ async function readLatestRefusals(): Promise<Refusals[]> {
 
   return db().$queryRaw<Refusals[]>`
     WITH refused AS MATERIALIZED (
-      SELECT "errorCause", "errorCommand", "recipient", "createdAt" FROM "OutgoingMail"
+      SELECT "errorCause", "errorCommand", "recipient", ${queuedAt} AS "queuedAt" FROM "OutgoingMail"
        WHERE "id" = ANY(ARRAY(${Prisma.raw(attemptedMailIdsSql)}))
          AND "errorSetting" = 'MAIL_URL' AND num_nonnulls("sentAt", "failedAt", "droppedAt") = 0
          AND ("kind" <> ALL(${onlyToKnown}::text[]) OR "createdAt" < now() - interval '5 minutes'))
     SELECT "errorCause" AS "cause", "errorCommand" AS "command", count(DISTINCT "recipient")::int AS "recipients"
       FROM refused
-     WHERE "createdAt" >= (SELECT coalesce(max("createdAt"), '-infinity') FROM "OutgoingMail"
+     WHERE "queuedAt" >= (SELECT coalesce(max(${queuedAt}), '-infinity') FROM "OutgoingMail"
                             WHERE "sentAt" IS NOT NULL AND (${tookMainServer}))
      GROUP BY "errorCause", "errorCommand"`
 }

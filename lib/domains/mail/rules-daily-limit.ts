@@ -13,7 +13,7 @@ export type ListBacklog = { share: number; used: number; held: number; now: Date
 /** `count` emails to the list, which are queued at `sendsAt`, or else now. */
 export type PlannedMails = { count: number; sendsAt?: Date | null | undefined; rsvpsCloseAt?: Date | null | undefined }
 
-export type SendingForecast = { days: number; share: number; rsvpsCloseSooner: boolean }
+export type SendingForecast = { days: number; share: number; heldAtStart: number; rsvpsCloseSooner: boolean }
 
 /** About how long these emails will take. Null if none has to wait. */
 export function forecastSending(backlog: ListBacklog | null, planned: PlannedMails): SendingForecast | null {
@@ -28,15 +28,23 @@ export function forecastSending(backlog: ListBacklog | null, planned: PlannedMai
 
   const heldAtStart = Math.max(0, backlog.held - sentUntilStart)
   const days = Math.ceil((heldAtStart + count) / share)
-  return { days, share, rsvpsCloseSooner: Boolean(rsvpsCloseAt && +rsvpsCloseAt < start + days * dayMs) }
+  return { days, share, heldAtStart, rsvpsCloseSooner: Boolean(rsvpsCloseAt && +rsvpsCloseAt < start + days * dayMs) }
 }
 
 /** The forecast in words, for pages and emails. */
-export function forecastSentencesOf({ days, share, rsvpsCloseSooner }: SendingForecast): [string, ...string[]] {
+export function forecastSentencesOf({
+  days,
+  share,
+  heldAtStart,
+  rsvpsCloseSooner,
+}: SendingForecast): [string, ...string[]] {
   return [
     t('Sending will take about {days, plural, one {# day} other {# days}}.', { days }),
-    ...(rsvpsCloseSooner ? [t('RSVPs close sooner, so some people may not get it.')] : []),
+    ...(rsvpsCloseSooner ? [t('RSVPs close sooner, so some people may not get it in time.')] : []),
     t('Your list gets up to {count, plural, one {# email} other {# emails}} a day.', { count: share }),
+    ...(heldAtStart > 0
+      ? [t('{count, plural, one {# other email goes} other {# other emails go}} first.', { count: heldAtStart })]
+      : []),
   ]
 }
 

@@ -63,7 +63,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, a
     response = await deliverMail(mailId, mail.recipient, outgoing)
   } catch (error) {
     const failure = inLanguage('en-US', () => toMailFailure(error, setting))
-    const final = isPermanentFailure(error as DeliveryError) || !(await secureNextAttempt(mailId, failure, attempt))
+    const final = isPermanentFailure(error as DeliveryError) || !(await ensureRetry(mailId, failure, attempt))
     if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
@@ -84,7 +84,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, a
 }
 
 /** Returns whether the job will run again. After a refusal for the quota, it adds an attempt if none is left. */
-async function secureNextAttempt(mailId: string, { errorCause }: MailFailure, { last }: Attempt): Promise<boolean> {
+async function ensureRetry(mailId: string, { errorCause }: MailFailure, { last }: Attempt): Promise<boolean> {
   if (!last) return true
 
   return errorCause === 'quota' && addAttemptToJob(db(), `mail:${mailId}`, { maxAgeMs: quotaRetryMs })

@@ -19,17 +19,21 @@ export async function pauseReleaseOfMails(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock_shared(hashtextextended('held-mails', 0))`
 }
 
+/** It will be dropped when its turn comes, unless its event is restored first. */
+const isOutdatedInvitation = Prisma.sql`(m."kind" = 'event-announced' AND m."payload"->>'eventId' NOT IN (
+  SELECT e."id"::text FROM "Event" e WHERE event_is_published_and_upcoming(e, now())))`
+
 /** `sent` in the last 24 hours, including emails that bounced afterward. `queued` ones are about to be sent or retried. */
 export type DailyMailCounts = { sent: number; queued: number; held: number }
 
 export async function countDailyMails(tx: Tx): Promise<DailyMailCounts> {
-  // Retries end within three days. An unsent email that is older has lost its job, and would count until it is deleted.
+  // Retries end within three days. The bound keeps an email whose job has died from using up the limit for a month.
   const [counts] = await tx.$queryRaw<[DailyMailCounts]>`
     SELECT count(*) FILTER (WHERE m."sentAt" > now() - interval '24 hours'
              OR m."response" IS NOT NULL AND m."failedAt" > now() - interval '24 hours')::int AS "sent",
            count(*) FILTER (WHERE ${isUnsent} AND NOT m."isHeld"
              AND coalesce(m."releasedAt", m."createdAt") > now() - interval '3 days')::int AS "queued",
-           count(*) FILTER (WHERE ${isHeld})::int AS "held"
+           count(*) FILTER (WHERE ${isHeld} AND NOT ${isOutdatedInvitation})::int AS "held"
       FROM "OutgoingMail" m`
   return counts
 }
@@ -39,25 +43,26 @@ const isCancellation = Prisma.sql`(m."payload" @> '{"news": "cancelled"}'
 
 const isChange = Prisma.sql`m."kind" IN ('invitation-changed', 'series-changed')`
 
-/** SQL for when an invitation or message began to be queued. Each of its batches has a later `createdAt`. */
-const mailingStartedAt = Prisma.sql`min(m."createdAt") OVER (
-  PARTITION BY m."kind", m."payload"->>'eventId', m."payload"->>'messageId')`
+/** SQL for since when an email waits. All batches of one invitation or message count from the first. */
+const waitsSince = Prisma.sql`CASE WHEN m."kind" IN ('event-announced', 'guest-message')
+  THEN min(m."createdAt") OVER (PARTITION BY m."kind", m."payload"->>'eventId', m."payload"->>'messageId')
+  ELSE m."createdAt" END`
 
 /**
- * Ends the wait of `count` emails, and returns their ids in the order to send them: cancellations, other changes, then
+ * The ids of the next `count` held emails, or of all, in the order to send them: cancellations, other changes, then
  * the oldest. The recipients of one invitation or message are shuffled, so that the same people aren't last every time.
  */
-export async function markNextMailsReleased(tx: Tx, count: number): Promise<string[]> {
+export async function listNextHeldMails(tx: Tx, count: number | null): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT m."id" FROM "OutgoingMail" m WHERE ${isHeld}
-     ORDER BY ${isCancellation} DESC, ${isChange} DESC,
-              CASE WHEN ${isChange} THEN m."createdAt" ELSE ${mailingStartedAt} END, random()
+     ORDER BY ${isCancellation} DESC, ${isChange} DESC, ${waitsSince}, random()
      LIMIT ${count}`
-  const ids = rows.map(({ id }) => id)
+  return rows.map(({ id }) => id)
+}
 
+export async function markMailsReleased(tx: Tx, ids: readonly string[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "OutgoingMail" m SET "isHeld" = false, "releasedAt" = now() WHERE m."id" = ANY(${ids}::uuid[]) AND ${isHeld}`
-  return ids
 }
 
 /** Holds the emails to the list that already have a job, except those that are being sent at this moment. */

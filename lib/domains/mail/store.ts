@@ -46,13 +46,13 @@ export async function clearMailFailure(tx: Tx, id: string): Promise<void> {
 }
 
 /** SQL: whether a failed email was requested for an address that doesn't exist. Anyone can type one into a form. */
-export const isToMadeUpAddressSql = Prisma.sql`("kind" = ANY(${mailKindsWith('requested')}::text[])
+export const isRequestToDeadAddressSql = Prisma.sql`("kind" = ANY(${mailKindsWith('requested')}::text[])
   AND ("errorCause" IS NOT DISTINCT FROM 'dead-address' OR "recipient" IN (SELECT "email" FROM "SuppressedAddress")))`
 
 /** The SQL condition for failed emails that can be resent. Excludes sign-in emails and addresses that don't work. */
 const resendable = () => Prisma.sql`
   "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${mailKindsWith('never-resent')}::text[])
-  AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress") AND NOT ${isToMadeUpAddressSql}`
+  AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress") AND NOT ${isRequestToDeadAddressSql}`
 
 export async function countResendableMails(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`

@@ -7,7 +7,7 @@ import { reminderTime } from '#domains/events/rules-reminders'
 import { publishedEvents } from '#domains/events/rules-status'
 import { rsvpAwaitsApprovalSql } from '#domains/events/store-guest-state-sql'
 import { getShouldAskForLimit } from '#domains/mail/daily-limit'
-import { isToMadeUpAddressSql } from '#domains/mail/store'
+import { isRequestToDeadAddressSql } from '#domains/mail/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -56,7 +56,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
        WHERE ${rsvpAwaitsApprovalSql} AND event_is_published_and_upcoming(e, now()) GROUP BY e."id"
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail"
-       WHERE "failedAt" > now() - interval '7 days' AND NOT ${isToMadeUpAddressSql}
+       WHERE "failedAt" > now() - interval '7 days' AND NOT ${isRequestToDeadAddressSql}
       UNION ALL SELECT 3, 'emails-per-day', NULL, NULL, NULL, 1 WHERE ${asksForLimit}::boolean
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e

@@ -3,6 +3,6 @@ CREATE OR REPLACE FUNCTION public.mail_waits_for_limit(m "OutgoingMail")
  LANGUAGE sql
  IMMUTABLE
 AS $function$
-  SELECT (m."isHeld" OR m."errorCause" IS NOT DISTINCT FROM 'quota')
+  SELECT m."isToList" AND (m."isHeld" OR m."errorCause" IS NOT DISTINCT FROM 'quota')
      AND m."sentAt" IS NULL AND m."failedAt" IS NULL AND m."droppedAt" IS NULL
 $function$;

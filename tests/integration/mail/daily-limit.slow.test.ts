@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, inject, it, onTestFinished } from 'vitest'
-import { cancelEvent } from '#domains/events/edit/commands'
+import { previewEditOrStatusChange } from '#domains/events/changes/queries'
+import { cancelEvent, restoreEvent } from '#domains/events/edit/commands'
 import { announceEvent, startAllDueAnnouncements } from '#domains/events/invitations/commands'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
 import { getAnnouncementState, getInviteeCounts } from '#domains/events/invitations/queries'
@@ -8,10 +9,11 @@ import { getMessages } from '#domains/events/messages/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { importFile } from '#domains/import/run/commands'
 import { resendFailedMails } from '#domains/mail/commands'
-import { getDailyLimit, releaseHeldMails, setEmailsPerDay } from '#domains/mail/daily-limit'
+import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
 import { getToDos } from '#domains/organize/organizer-to-dos'
 import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
 import { createSite } from '#domains/site/store'
+import { workers } from '#domains/wire'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
@@ -41,6 +43,8 @@ beforeEach(async () => {
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
   organizer = await aMember('Orla', 'organizer')
 })
+
+const releaseHeldMails = () => workers['release-mails']({}, { attempt: 1, last: false })
 
 const subscribers = (count: number) =>
   Promise.all(Array.from({ length: count }, (_, number) => aSubscriber(`reader${number}`)))
@@ -134,6 +138,19 @@ describe('who waits', () => {
     expect(await sentTo('notes-sent')).toEqual([reader.email])
   })
 
+  it('releases a message once its recipient has saved a seat', async () => {
+    const [event, ana] = [await anEvent(), await aMember('Ana')]
+    await inviteFive(event.id)
+    await aSubscriber('ana')
+    valued(await sendMessage(organizer, event.id, { subscribers: true }))
+    await runDueJobs()
+
+    valued(await rsvpAsMember(ana, event.id))
+    await passTime(hour)
+
+    expect(await sentTo('guest-message')).toEqual([ana.email])
+  })
+
   it('starts with other people each time', async () => {
     await subscribers(40)
     await setLimit(40)
@@ -168,6 +185,7 @@ describe('what waiting must not make untrue', () => {
     await announce(organizer, (await anEvent()).id)
 
     valued(await cancelEvent(organizer, event.id, 'Snow', { emailInvited: true }))
+    expect(await getDailyLimit(organizer)).toMatchObject({ held: 5 + 2 })
     await passTime()
     expect(await sentTo('invitation-changed')).toEqual(invited)
     expect(await outbox('invitation-changed')).toHaveLength(2)
@@ -247,6 +265,59 @@ describe('what waiting must not make untrue', () => {
 
     await passTime(2 * day)
     expect(await db().rsvpRequest.count()).toBe(0)
+  })
+})
+
+describe('changes that wait', () => {
+  const choices = { emailInvited: true }
+
+  /** One subscriber is invited to two dates, and the day's emails are used up. */
+  async function anInvitedReader() {
+    const [series, reader] = [await threeEvents(), await aSubscriber('ana')]
+    for (const id of [series.first, series.second]) await announce(organizer, id)
+    await setLimit(2)
+
+    return { ...series, reader, news: async () => (await newsFor(reader)).slice(2) }
+  }
+
+  it('says beforehand how long they take', async () => {
+    const { first, requestFor } = await anInvitedReader()
+
+    const preview = await previewEditOrStatusChange(organizer, first, await requestFor(first, { date: '2099-01-09' }))
+
+    expect(valued(preview).effects).toContain(
+      'Because of the daily limit, emailing invited people will take about 1 day.',
+    )
+  })
+
+  it('sends a cancellation before an earlier change of a series, which keeps its other date', async () => {
+    const { second, editAll, news } = await anInvitedReader()
+    await editAll({ startTime: '17:00' }, choices)
+    valued(await cancelEvent(organizer, second, 'Snow', choices))
+
+    await passTime()
+    expect(await news()).toEqual(['Canceled'])
+    await passTime()
+    expect(await news()).toEqual(['Canceled', 'Changed'])
+  })
+
+  it('tells two moves as one, from the day that the reader knows', async () => {
+    const { first, editOne, reader, news } = await anInvitedReader()
+    for (const date of ['2099-01-09', '2099-01-10']) await editOne(first, { date }, choices)
+    await setLimit('no-limit')
+
+    expect(await news()).toEqual(['Changed'])
+    expect((await mailbox(reader.email))[0]?.text).toMatch(/January 10.*It was: Thursday, January 8/s)
+  })
+
+  it('says nothing of a move or a cancellation that was undone', async () => {
+    const { first, second, editOne, news } = await anInvitedReader()
+    for (const date of ['2099-01-09', '2099-01-08']) await editOne(first, { date }, choices)
+    valued(await cancelEvent(organizer, second, 'Snow', choices))
+    valued(await restoreEvent(organizer, second, choices))
+    await setLimit('no-limit')
+
+    expect(await news()).toEqual([])
   })
 })
 

@@ -70,3 +70,12 @@ it.each(['sign-in', 'rsvp-link'] as const)('does not tell at once that a %s went
   await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-301_000) } })
   expect(await getIsMainMailServerFailing()).toBe(true)
 })
+
+it('counts the refusal of an old email that the daily limit has only now released', async () => {
+  await aSentMail()
+  await aRefusedMail(overQuota, 'event-announced')
+  const data = { createdAt: fromNow(-3_600_000), releasedAt: new Date() }
+  await db().outgoingMail.updateMany({ where: { kind: 'event-announced' }, data })
+
+  expect(await getIsMainMailServerFailing()).toBe(true)
+})

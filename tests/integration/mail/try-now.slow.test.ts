@@ -128,7 +128,7 @@ it('tries for two days if the provider refuses for its quota', async () => {
   expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: expect.any(Date), attempts: 2 })
 })
 
-it('holds the list’s queued emails when a limit is set after they were refused', async () => {
+it('holds the list’s emails that await a retry when a limit is set', async () => {
   const olga = await aMember('Olga', 'organizer')
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
   const mail = { kind: 'role-changed', to: (await aMember('Ana')).email, payload: { role: 'member' } } as const

@@ -197,7 +197,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const text = { subject: 'Hello', markdown: 'See you.', tree: {}, audience: ['subscribers'] }
     await db().guestMessage.create({ data: { id, eventId, ...text, finishedAt: new Date(), mailed: 1 } })
     const mail = { kind: 'guest-message', recipient: 'ana@example.org', payload: { messageId: id } }
-    await db().outgoingMail.create({ data: { id: newId(), ...mail, isHeld: true } })
+    await db().outgoingMail.create({ data: { id: newId(), ...mail, isToList: true, isHeld: true } })
     const run = (actor: Actor) => stopWaitingMessage(actor, id, eventId)
     return { run, act: 'message-stopped', subjectId: eventId, again: 'ok' }
   },

@@ -27,6 +27,7 @@ import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { tellChatsOfChanges } from './commands-chat-news.ts'
+import { replaceHeldChanges } from './commands-held-changes.ts'
 import { type Change, type Consequences, consequencesOf } from './rules.ts'
 import type { Choices } from './schema.ts'
 import * as store from './store.ts'
@@ -123,7 +124,8 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
     tx,
     notices.flatMap(({ rsvp }) => rsvp ?? []),
   )
-  await queueMails(notices.map(({ mail }) => mail))
+  const mails = notices.map(({ mail }) => mail)
+  await queueMails(await replaceHeldChanges(tx, eventId, mails))
 
   if (after.separateSeats && !before.separateSeats)
     await setDefaultSeatMode(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')

@@ -1,4 +1,6 @@
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
+import { getListBacklog } from '#domains/mail/daily-limit'
+import { forecastSending } from '#domains/mail/rules-daily-limit'
 import { getSite } from '#domains/site/queries'
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
@@ -19,14 +21,33 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   const moved = plans.filter(
     ({ before, after, notices }) => notices.length > 0 && +eventAsGuestsLastSawIt(before).startsAt !== +after.startsAt,
   )
+  const confirmation = describeChangesToConfirm(plans, (await getSite()).hourCycle)
+
   return {
-    confirmation: describeChangesToConfirm(plans, (await getSite()).hourCycle),
+    confirmation: {
+      ...confirmation,
+      effects: [...confirmation.effects, ...(await describeWaitOf(confirmation.invited))],
+    },
     newStarts: await describeStartsInGuestZones(
       actor,
       moved.map(({ after }) => after),
     ),
     emails: new Set(plans.flatMap(({ notices }) => notices.map(({ mail }) => mail.to))).size,
   }
+}
+
+/** Says how long invited people will wait for the news, if at all. Changes go before the other emails that are held. */
+async function describeWaitOf(invited: Confirmation['invited']): Promise<string[]> {
+  const backlog = invited && (await getListBacklog())
+  const days = invited && backlog && forecastSending({ ...backlog, held: 0 }, { count: invited.count })?.days
+  if (!days) return []
+
+  return [
+    t(
+      'Because of the daily limit, emailing invited people will take about {days, plural, one {# day} other {# days}}.',
+      { days },
+    ),
+  ]
 }
 
 /** What an edit or a new status would do, or why it would be refused. Saves nothing. */

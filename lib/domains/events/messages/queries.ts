@@ -177,7 +177,10 @@ async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable
     id: mail.id,
     recipient: mail.recipient,
     status: deliveryStatusOf(mail),
-    reason: mail.lastError && translateMailError(mail.lastError, mail),
+    reason:
+      mail.isHeld && mail.droppedAt
+        ? t('It was stopped while it waited.')
+        : mail.lastError && translateMailError(mail.lastError, mail),
   }))
   return { counts, rows, page, pages }
 }

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { lockMessage } from './store.ts'
 
-const isWaitingMessageMail = Prisma.sql`(m."kind" = 'guest-message' AND mail_waits_for_limit(m) AND NOT m."payload" ? 'test')`
+const isWaitingMessageMail = Prisma.sql`(m."kind" = 'guest-message' AND mail_waits_for_limit(m))`
 
 /** A sent message, of which `waiting` emails wait for a limit. */
 export type WaitingMessage = { id: string; subject: string; waiting: number }
@@ -28,4 +28,13 @@ export async function dropWaitingMessageMails(tx: Tx, messageId: string): Promis
     UPDATE "GuestMessage" SET "mailed" = "mailed" - ${count}, "reached" = NULL, "finishedAt" = coalesce("finishedAt", now())
      WHERE "id" = ${messageId}::uuid`
   return count
+}
+
+/** The ids of held messages whose recipient has since got a seat or a place on the waitlist. */
+export async function listHeldMailsToNewGuests(tx: Tx): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT m."id" FROM "OutgoingMail" m JOIN "GuestMessage" g ON g."id"::text = m."payload"->>'messageId'
+      JOIN "Person" p ON p."email" = m."recipient" JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = g."eventId"
+     WHERE m."isHeld" AND ${isWaitingMessageMail} AND r."status" <> 'cancelled'`
+  return rows.map(({ id }) => id)
 }

@@ -183,6 +183,7 @@ export type Delivery = MailErrorColumns & {
   droppedAt: Date | null
   failedAt: Date | null
   lastError: string | null
+  isHeld: boolean
 }
 export type DeliveryCounts = { sent: number; waiting: number; failed: number; dropped: number }
 
@@ -203,7 +204,7 @@ export const deliveriesPerPage = 50
 /** A page of a message’s emails: failed ones first, then unsent ones. */
 export async function listDeliveries(messageId: string, offset: number): Promise<Delivery[]> {
   return db().$queryRaw<Delivery[]>`
-    SELECT m."id", m."kind", m."recipient", m."sentAt", m."droppedAt", m."failedAt", m."lastError",
+    SELECT m."id", m."kind", m."recipient", m."sentAt", m."droppedAt", m."failedAt", m."lastError", m."isHeld",
            m."errorCause", m."errorSetting", m."errorCommand", m."errorResponse"
       FROM ${emailsOf(messageId)}
      ORDER BY m."failedAt" IS NULL, m."sentAt" IS NOT NULL, m."recipient", m."id"
