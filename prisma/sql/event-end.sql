@@ -23,7 +23,7 @@ BEGIN
 
   has_notes := EXISTS (SELECT FROM "Notes" WHERE "eventId" = event."id" AND "status" = 'published');
 
-  -- After the planned end, the extra time can only get shorter. `least` ignores nulls.
+  -- After the planned end, the extra time only gets shorter here; board_end can give it back. `least` ignores nulls.
   IF ends <= at AND ends = event."endsAt" THEN
     RETURN greatest(ends, least(event."overAt", latest, board."closedAt", CASE WHEN has_notes THEN at END));
   END IF;
@@ -50,10 +50,15 @@ END $$;
 CREATE TRIGGER event_end BEFORE INSERT OR UPDATE OF "startsAt", "endsAt", "overAt", "status" ON "Event"
   FOR EACH ROW EXECUTE FUNCTION event_end();
 
--- Touches the event's row, only so that event_end runs. A command that changes a board's phase has already locked the event.
+-- Touches the event's row, so that event_end runs. If the closing that ended a meeting is taken back, the meeting gets its extra
+-- hour again. A command that changes a board's phase has already locked the event.
 CREATE FUNCTION board_end() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  UPDATE "Event" SET "overAt" = "overAt" WHERE "id" = NEW."id";
+  UPDATE "Event" e SET "overAt" = CASE
+      WHEN e."overAt" = OLD."closedAt" AND NEW."stage" = 'running' AND clock_timestamp() < e."endsAt" + interval '1 hour'
+        AND event_is_published(e) AND NOT EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+      THEN e."endsAt" + interval '1 hour' ELSE e."overAt" END
+   WHERE e."id" = NEW."id";
   RETURN NULL;
 END $$;
 

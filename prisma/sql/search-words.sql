@@ -174,15 +174,50 @@ BEGIN
     || ARRAY(SELECT regexp_replace("text", label, '') FROM "Line" WHERE "boardId" = event_id AND "hidden" AND "text" ~ label);
 END $$;
 
--- A text without the hidden parts. Short parts are removed only as whole words.
-CREATE FUNCTION search_without(said text, hidden text[]) RETURNS text LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog AS $$
-DECLARE part text;
+-- A hidden text is spared inside a title or note that is itself neither hidden nor removed. For each of `texts`, this finds those
+-- titles and notes, longest first, as a `Phrase` (lib/domains/notes/text/rules-text-matching.ts). A note also counts without its label.
+CREATE FUNCTION search_phrases(event_id uuid, texts text[]) RETURNS jsonb LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
 BEGIN
-  said := ' ' || said || ' ';
-  FOREACH part IN ARRAY hidden LOOP
-    part := trim(regexp_replace(part, '\s+', ' ', 'g'));
-    IF length(part) < 12 THEN part := ' ' || part || ' '; END IF;
-    said := replace(said, part, ' ');
+  IF texts = '{}' THEN RETURN '[]'; END IF;
+
+  RETURN (
+    WITH topics AS (SELECT "id", "title", "takenBack" FROM "Topic" WHERE "boardId" = event_id AND NOT "hidden" AND "status" <> 'removed'),
+      notes AS (SELECT "text", regexp_replace("text", '^(?:[☐☑] |[^:]{4,30}:\s+)', '') AS unlabeled FROM "Line"
+        WHERE "boardId" = event_id AND NOT "hidden" AND NOT "removed" AND ("topicId" IS NULL OR "topicId" IN (SELECT "id" FROM topics))),
+      visible AS MATERIALIZED (SELECT said, lower(said) AS lowered FROM (
+        SELECT "title" FROM topics WHERE NOT "takenBack" UNION SELECT "text" FROM notes
+        UNION SELECT unlabeled FROM notes WHERE lower(unlabeled) NOT IN (SELECT lower(unnest(texts)))) found(said))
+    SELECT jsonb_agg(jsonb_build_object('text', part, 'sparedIn',
+      ARRAY(SELECT said FROM visible WHERE strpos(lowered, lower(part)) > 0 ORDER BY length(said) DESC)))
+      FROM unnest(texts) part);
+END $$;
+
+CREATE FUNCTION search_hidden_phrases(event_id uuid) RETURNS jsonb LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
+BEGIN
+  RETURN search_phrases(event_id, search_hidden(event_id));
+END $$;
+
+-- Whether a hidden title is spared as a whole, as when a moderator has hidden a duplicate.
+CREATE FUNCTION search_is_spared(event_id uuid, title text) RETURNS boolean LANGUAGE sql STABLE SET search_path = pg_catalog, public AS $$
+  SELECT search_phrases(event_id, ARRAY[title]) -> 0 -> 'sparedIn' ? title
+$$;
+
+-- A text without these phrases, except where they are spared. Short ones are removed only as whole words.
+CREATE FUNCTION search_without(said text, phrases jsonb) RETURNS text LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog AS $$
+DECLARE
+  placeholder CONSTANT text := chr(1);
+  phrase jsonb; part text; visible text;
+BEGIN
+  IF phrases = '[]' THEN RETURN trim(said); END IF;
+
+  said := ' ' || replace(said, placeholder, '') || ' ';
+  FOR phrase IN SELECT jsonb_array_elements(phrases) LOOP
+    part := trim(regexp_replace(phrase ->> 'text', '\s+', ' ', 'g'));
+    FOR visible IN SELECT trim(regexp_replace(jsonb_array_elements_text(phrase -> 'sparedIn'), '\s+', ' ', 'g')) LOOP
+      said := replace(said, visible, replace(visible, part, placeholder));
+    END LOOP;
+    said := replace(said, CASE WHEN length(part) < 12 THEN ' ' || part || ' ' ELSE part END, ' ');
+    said := replace(said, placeholder, part);
   END LOOP;
   RETURN trim(said);
 END $$;

@@ -69,11 +69,11 @@ CREATE TRIGGER search_changes AFTER UPDATE ON "Topic" FOR EACH ROW
 
 -- Topics of public notes. One that kept its title is also found by its details on the board, but its excerpt is from the notes.
 CREATE FUNCTION search_item(source "NotesTopic") RETURNS "SearchItem" LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
-DECLARE item "SearchItem"; hidden text[]; details text;
+DECLARE item "SearchItem"; hidden jsonb; details text;
 BEGIN
   item."kind" := 'topic'; item."ownerId" := source."eventId"; item."id" := source."id";
   IF source."day" IS NULL THEN RETURN item; END IF;
-  hidden := search_hidden(source."eventId");
+  hidden := search_hidden_phrases(source."eventId");
   item."title" := search_without(source."title", hidden);
   IF item."title" = '' THEN RETURN item; END IF;
   -- As a filter, so that the planner doesn't take the slow trigram index for the title.
@@ -92,7 +92,7 @@ CREATE TRIGGER search_rows AFTER INSERT OR UPDATE OR DELETE ON "NotesTopic" FOR 
 CREATE FUNCTION search_item(source "Notes") RETURNS "SearchItem" LANGUAGE plpgsql STABLE SET search_path = pg_catalog, public AS $$
 DECLARE
   item "SearchItem";
-  hidden text[] := search_hidden(source."eventId");
+  hidden jsonb := search_hidden_phrases(source."eventId");
   headings text := search_without(search_text(jsonb_path_query_array(source."tree",
     '$.children[*]?(@.type == "element" && @.tagName like_regex "^h[1-6]$")'), ' '), hidden);
 BEGIN
@@ -138,7 +138,7 @@ DECLARE
 BEGIN
   item."mentioned" := ARRAY(SELECT DISTINCT "day" FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY 1 DESC);
   IF item."mentioned" <> '{}' THEN
-    SELECT string_agg(search_without(concat_ws(' ', t."title", m."said"), search_hidden(m."eventId")), ' ') INTO context
+    SELECT string_agg(search_without(concat_ws(' ', t."title", m."said"), search_hidden_phrases(m."eventId")), ' ') INTO context
       FROM (SELECT * FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY "day" DESC LIMIT 10) m
       LEFT JOIN "NotesTopic" t ON t."id" = m."topicId";
   END IF;
@@ -226,17 +226,25 @@ CREATE TRIGGER search_rows AFTER INSERT OR UPDATE OR DELETE ON "SiteText" FOR EA
 -- Reindexes notes after a moderator has hidden or restored something on their board, or a discussed topic has changed.
 CREATE FUNCTION search_notes_again() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
 BEGIN
-  IF notes_day(NEW."boardId") IS NOT NULL THEN
+  IF notes_day(OLD."boardId") IS NOT NULL THEN
     PERFORM mentions_lock();
-    PERFORM search_keep(search_item(topic)) FROM "NotesTopic" topic WHERE "eventId" = NEW."boardId";
+    PERFORM search_keep(search_item(topic)) FROM "NotesTopic" topic WHERE "eventId" = OLD."boardId";
     PERFORM search_keep(search_item(resource)) FROM "Resource" resource
-      WHERE "id" IN (SELECT "resourceId" FROM "Mention" WHERE "eventId" = NEW."boardId");
+      WHERE "id" IN (SELECT "resourceId" FROM "Mention" WHERE "eventId" = OLD."boardId");
   END IF;
-  PERFORM search_keep(search_item(notes)) FROM "Notes" notes WHERE "eventId" = NEW."boardId";
+  PERFORM search_keep(search_item(notes)) FROM "Notes" notes WHERE "eventId" = OLD."boardId";
   RETURN NULL;
 END $$;
 CREATE TRIGGER search_hidden AFTER UPDATE ON "Topic" FOR EACH ROW WHEN (OLD."hidden" <> NEW."hidden") EXECUTE FUNCTION search_notes_again();
 CREATE TRIGGER search_hidden AFTER UPDATE ON "Line" FOR EACH ROW WHEN (OLD."hidden" <> NEW."hidden") EXECUTE FUNCTION search_notes_again();
+-- A title or note that changes or goes may have spared a hidden text.
+CREATE TRIGGER search_spared AFTER UPDATE ON "Topic" FOR EACH ROW
+  WHEN ((OLD."title", OLD."takenBack", OLD."status" = 'removed') <> (NEW."title", NEW."takenBack", NEW."status" = 'removed')
+    AND search_hidden(OLD."boardId") <> '{}') EXECUTE FUNCTION search_notes_again();
+CREATE TRIGGER search_spared AFTER UPDATE ON "Line" FOR EACH ROW
+  WHEN ((OLD."text", OLD."removed") <> (NEW."text", NEW."removed") AND search_hidden(OLD."boardId") <> '{}') EXECUTE FUNCTION search_notes_again();
+CREATE TRIGGER search_spared_gone AFTER DELETE ON "Topic" FOR EACH ROW WHEN (search_hidden(OLD."boardId") <> '{}') EXECUTE FUNCTION search_notes_again();
+CREATE TRIGGER search_spared_gone AFTER DELETE ON "Line" FOR EACH ROW WHEN (search_hidden(OLD."boardId") <> '{}') EXECUTE FUNCTION search_notes_again();
 CREATE TRIGGER search_details AFTER UPDATE ON "Topic" FOR EACH ROW
   WHEN (OLD."status" = 'discussed' AND (OLD."title", OLD."details", OLD."status") <> (NEW."title", NEW."details", NEW."status"))
   EXECUTE FUNCTION search_notes_again();

@@ -1,6 +1,6 @@
 import { getNewUrlsFromBoards } from '#domains/board/queries-urls-in-notes'
 import { namesIn } from '#domains/notes/text/rules-find-person-names'
-import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
+import { filterTextsContainedIn, textOfPhrase } from '#domains/notes/text/rules-text-matching'
 import { withoutLabel } from '#domains/notes/topics/view-group-blocks-by-label'
 import { libraryEditRefusal } from '#domains/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#domains/resources/library/policy'
@@ -81,7 +81,9 @@ async function describeLinks(actor: Actor, slug: string, links: readonly LinkNot
 
   // Of a long line, `said` is only the beginning, and its last word may be cut.
   const beginsHiddenLine = (said: string) =>
-    hidden.some((line) => filterTextsContainedIn(line, [said.slice(0, said.lastIndexOf(' ') + 1)]).length > 0)
+    hidden.some(
+      (line) => filterTextsContainedIn(textOfPhrase(line), [said.slice(0, said.lastIndexOf(' ') + 1)]).length > 0,
+    )
 
   return links.map((link) => {
     const { title, line } = describeLink({ ...link, said: withoutLabel(link.said) })

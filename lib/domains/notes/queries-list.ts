@@ -48,7 +48,7 @@ async function readNotesByEvent(tx: Tx, ids: readonly string[]): Promise<Map<str
   if (ids.length === 0) return new Map()
 
   const rows = await tx.$queryRaw<(MeetingNotes & { id: string })[]>`
-    SELECT e."id", notes."tree", notes."photos" -> 0 AS "photo", ${attendanceCount} AS "came", search_hidden(e."id") AS "hidden"
+    SELECT e."id", notes."tree", notes."photos" -> 0 AS "photo", ${attendanceCount} AS "came", search_hidden_phrases(e."id") AS "hidden"
       FROM "Event" e JOIN "Notes" notes ON notes."eventId" = e."id" AND notes."status" = 'published'
      WHERE e."id" = ANY(${ids}::uuid[])`
   return new Map(rows.map(({ id, ...notes }) => [id, notes]))

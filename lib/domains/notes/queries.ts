@@ -77,7 +77,7 @@ async function buildRecapPost({ event, notes }: store.EventWithNotes, came: numb
 async function listQuotesToRemove(eventId: string, tree: Root): Promise<string[]> {
   const hidden = await store.readModeratorHiddenTexts(db(), eventId)
   const takenBack = await store.readTakenBackTexts(db(), eventId)
-  return filterPhrasesQuotedInNotes(tree, [...new Set([...hidden, ...takenBack])])
+  return [...new Set(filterPhrasesQuotedInNotes(tree, [...hidden, ...takenBack]))]
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */

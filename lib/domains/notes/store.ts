@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { EventMode } from '#domains/events/schema'
 import type { BoardNotes, Confidentiality, DraftTopic } from '#domains/notes/text/rules'
+import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#domains/notes/topics/store'
 import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
@@ -165,16 +166,19 @@ async function readClosingTakeaways(tx: Tx, boardId: string): Promise<string[]> 
   )
 }
 
-export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
+/** The titles, details, notes and names that a moderator has hidden. A name is spared nowhere. */
+export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise<Phrase[]> {
   const where = { boardId: eventId, hidden: true }
   const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
   const lines = await tx.line.findMany({ where, select: { text: true } })
-  const all = [
+  const texts = [
     ...topics.flatMap(({ title, details }) => [title, ...details.split('\n')]),
     ...lines.map(({ text }) => text),
-    ...(await readParticipantNames(tx, where)).values(),
-  ]
-  return [...new Set(all)].filter(Boolean)
+  ].filter(Boolean)
+
+  const [{ phrases }] = await tx.$queryRaw<[{ phrases: Phrase[] }]>`
+    SELECT search_phrases(${eventId}::uuid, ${texts}::text[]) AS "phrases"`
+  return [...phrases, ...(await readParticipantNames(tx, where)).values()]
 }
 
 /** The takeaways that their authors took back, unless the board has the same sentence again. */

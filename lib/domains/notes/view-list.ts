@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { EventWithCover } from '#domains/events/pictures/view'
 import type { EventStatus } from '#domains/events/rules-status'
-import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
+import { filterTextsContainedIn, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { isElement } from '#domains/notes/topics/view-blocks'
 import { isShownAsTopic } from '#domains/notes/topics/view-group-blocks-by-label'
 import { type Quote, quoteOfTopic } from '#domains/notes/topics/view-quote'
@@ -40,7 +40,7 @@ export type MeetingRow = Meeting & { topics: StoredTopic[]; isInFull: boolean }
 export type MeetingDetails = { came: number | null; photo: PictureView | null }
 
 /** `hidden` has the titles and lines that a moderator has hidden on the board. Lists don't quote them. */
-export type MeetingNotes = MeetingDetails & { tree: Root; hidden: string[] }
+export type MeetingNotes = MeetingDetails & { tree: Root; hidden: Phrase[] }
 
 export type ListedTopic = { title: string; slug: string; quote: Quote | null }
 

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { EventWithCover } from '#domains/events/pictures/view'
 import type { EventView } from '#domains/events/view'
 import type { MissingItem } from '#domains/notes/text/rules-missing-board-items'
-import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
+import { filterTextsContainedIn, type Phrase, textOfPhrase } from '#domains/notes/text/rules-text-matching'
 import { topicRangesOf } from '#domains/notes/topics/rules'
 import { isShownAsTopic } from '#domains/notes/topics/view-group-blocks-by-label'
 import type { PictureView } from '#domains/site/pictures/rules'
@@ -78,8 +78,8 @@ export type NotesForEditor = {
   mayCloseBoard: boolean
 }
 
-export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[]): string[] {
-  return filterTextsContainedIn(tree.children.map(textOf).join(' '), words)
+export function filterPhrasesQuotedInNotes(tree: Root, phrases: readonly Phrase[]): string[] {
+  return filterTextsContainedIn(tree.children.map(textOf).join(' '), phrases).map(textOfPhrase)
 }
 
 export function topicTitlesOf(tree: Root): string[] {

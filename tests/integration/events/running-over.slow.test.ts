@@ -109,7 +109,7 @@ describe('a board that is running at the planned end', () => {
     expect(await overAt()).toBe('20:00')
   })
 
-  it.each(['reopen', 'undo'] as const)('ends the event by closing, and %s doesn’t revive it', async (type) => {
+  it.each(['reopen', 'undo'] as const)('ends the event by closing, and %s lets it run over again', async (type) => {
     const { setPhase, send, overAt, lateGuestTakesPart } = await aDiscussionAt('19:20')
     await setPhase('closed')
     expect(await overAt()).toBe('19:20')
@@ -117,10 +117,28 @@ describe('a board that is running at the planned end', () => {
     await skipTo('19:21')
     const act = await db().boardAct.findFirstOrThrow({ orderBy: { position: 'desc' } })
     await send(type === 'undo' ? { type, actId: act.id } : { type })
-    expect(await lateGuestTakesPart()).toBe(false)
+    expect(await overAt()).toBe('20:00')
+    expect(await lateGuestTakesPart()).toBe(true)
     await setPhase('closed')
-    expect(await overAt()).toBe('19:20')
+    expect(await overAt()).toBe('19:21')
   })
+
+  it.each([
+    { closed: '18:58', reopened: '19:01', hasNotes: false, over: '20:00' },
+    { closed: '19:20', reopened: '20:01', hasNotes: false, over: '19:20' },
+    { closed: '19:20', reopened: '19:25', hasNotes: true, over: '19:20' },
+  ])(
+    'is over at $over if closed at $closed and reopened at $reopened',
+    async ({ closed, reopened, hasNotes, over }) => {
+      const { setPhase, send, publish, overAt } = await aDiscussionAt(closed)
+      await setPhase('closed')
+      if (hasNotes) await publish()
+
+      await skipTo(reopened)
+      await send({ type: 'reopen' })
+      expect(await overAt()).toBe(over)
+    },
+  )
 
   it('adds no more than the hour by closing later', async () => {
     const { setPhase, overAt } = await aDiscussionAt('22:00')
@@ -181,10 +199,10 @@ describe('an event ends as planned', () => {
     expect(await overAt()).toBe('19:00')
   })
 
-  it('if its board was closed at the end', async () => {
+  it('if its board was closed at the end, and is reopened after the extra hour', async () => {
     const { setPhase, send, overAt } = await aDiscussionAt('18:55')
     await setPhase('closed')
-    await skipTo('19:01')
+    await skipTo('20:01')
     await send({ type: 'reopen' })
     expect(await overAt()).toBe('19:00')
   })

@@ -23,6 +23,10 @@ function isOverAtRight(event: StoredEvent, before: StoredEvent, stepBegan: numbe
   const hasNotes = event.notes?.status === 'published'
   if (closedAt && closedAt >= startsAt && closedAt < endsAt) return stored === +closedAt
 
+  const isClosingTakenBack = Number(before.board?.closedAt) === overAt(before) && board?.stage === 'running'
+  if (isClosingTakenBack && stepBegan < end + hour && event.status === 'published' && !hasNotes)
+    return stored === end + hour
+
   const wasOver = overAt(before) <= stepBegan
   if (end <= stepBegan && end === +before.endsAt) {
     if (wasOver) return stored === Math.max(end, overAt(before))

@@ -4,6 +4,7 @@ import { updateNotesWithHistory } from '#domains/notes/editing/commands-with-his
 import { mayEditNotes } from '#domains/notes/policy'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from '#domains/notes/store'
 import { actionWordsSqlPattern } from '#domains/notes/text/rules-headings'
+import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import { type Outcome, withoutHiddenTopic } from '#domains/notes/topics/view-outcomes'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -55,7 +56,7 @@ const maxActions = 50
 // than the rest of the page.
 const parsed = lruCache<Outcome[]>(200)
 
-function openActionsIn(markdown: string, hidden: readonly string[]): Outcome[] {
+function openActionsIn(markdown: string, hidden: readonly Phrase[]): Outcome[] {
   const open = parsed(markdown, () => findActionItems(markdown).filter(({ done }) => !done))
   const shown = open.map((action) => withoutHiddenTopic(action, hidden))
   return [...new Map(shown.map((action) => [JSON.stringify(action), action])).values()]
@@ -96,10 +97,10 @@ const maxNotes = 53
 async function readRecentNotes(
   tx: Tx,
   { before, withDrafts, forEventId }: NotesFilter,
-): Promise<(OpenAction['event'] & { markdown: string; tree: Root | null; hidden: string[] })[]> {
+): Promise<(OpenAction['event'] & { markdown: string; tree: Root | null; hidden: Phrase[] })[]> {
   return tx.$queryRaw`
     SELECT e."id", e."slug", e."title", e."date", n."markdown", CASE WHEN n."markdown" ~ '<!--|]: ' THEN n."tree" END AS "tree",
-      search_hidden(e."id") AS "hidden"
+      search_hidden_phrases(e."id") AS "hidden"
     FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
     WHERE event_is_published(e) AND e."startsAt" < ${before} AND e."startsAt" > ${before}::timestamptz - interval '1 year'
       AND (${withDrafts} OR n."status" = 'published') AND (n."markdown" LIKE '%[ ]%' OR n."markdown" ~* ${actionWordsSqlPattern})

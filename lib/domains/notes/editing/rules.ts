@@ -8,7 +8,7 @@ import {
   votesSuffix,
   writtenHeadingsOf,
 } from '#domains/notes/text/rules-headings'
-import { filterTextsContainedIn } from '#domains/notes/text/rules-text-matching'
+import { filterTextsContainedIn, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { id, optional, prose, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
@@ -38,7 +38,7 @@ const comparableLines = (texts: readonly string[]) =>
 /** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
 export function buildWithdrawnLineFilters(
   { topics, closing }: BoardNotes,
-  { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
+  { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly Phrase[]; saved: string },
 ): WithdrawnLineFilters {
   // Generate the current draft twice: with every topic marked as discussed, and with none. The two are formatted
   // differently, and a topic's lines must not count as withdrawn just because its status has changed.

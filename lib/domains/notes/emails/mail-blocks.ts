@@ -3,7 +3,7 @@ import { findNextPublishedEvent } from '#domains/events/feedback/store'
 import { nextEventNameOf, nextEventSentenceOf } from '#domains/events/feedback/view-next-event'
 import { inviteGuest, readEventUrlForGuest } from '#domains/events/invitations/mail'
 import type { MailBlock, MailLink } from '#domains/mail/render-html-and-text'
-import { containsAny } from '#domains/notes/text/rules-text-matching'
+import { containsAny, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { decisionsOf, type Outcome, openActionsForMail, withoutHiddenTopic } from '#domains/notes/topics/view-outcomes'
 import { takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
 import { type NotesExtras, topicTitlesOf } from '#domains/notes/view'
@@ -41,7 +41,7 @@ export async function inviteToNextEvent(
 }
 
 /** The first takeaways of the notes, or their first topics if they have no takeaways. */
-export function highlightBlocks(tree: Root, hidden: readonly string[]): MailBlock[] {
+export function highlightBlocks(tree: Root, hidden: readonly Phrase[]): MailBlock[] {
   const takeaways = mailNotesOf(takeawaysWithTopicsOf(tree, maxHighlights), hidden)
   if (takeaways.length > 0) return [{ heading: t('Takeaways'), notes: takeaways }]
 
@@ -53,7 +53,7 @@ export function highlightBlocks(tree: Root, hidden: readonly string[]): MailBloc
 }
 
 /** The decisions and the open actions of the notes. */
-export function outcomeBlocks(tree: Root, hidden: readonly string[]): MailBlock[] {
+export function outcomeBlocks(tree: Root, hidden: readonly Phrase[]): MailBlock[] {
   const notesOf = (outcomes: Outcome[]) => mailNotesOf(outcomes, hidden).slice(0, maxOutcomes)
 
   return [
@@ -63,7 +63,7 @@ export function outcomeBlocks(tree: Root, hidden: readonly string[]): MailBlock[
 }
 
 /** Leaves out what was `hidden` or taken back on the board. */
-function mailNotesOf(outcomes: Outcome[], hidden: readonly string[]): string[] {
+function mailNotesOf(outcomes: Outcome[], hidden: readonly Phrase[]): string[] {
   return outcomes
     .filter(({ text }) => !containsAny(text, hidden))
     .map((outcome) => questionAndAnswerOf(withoutHiddenTopic(outcome, hidden)))

@@ -1,5 +1,6 @@
 import type { Root, RootContent } from 'hast'
 import { publicEvents } from '#domains/events/rules-status'
+import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { TopicItem } from './view.ts'
@@ -75,7 +76,7 @@ export async function readPublicNotes(
 }
 
 /** The texts that a moderator hid on an event's board. Its notes may still have them. */
-export async function readHiddenWords(tx: Tx, eventId: string): Promise<string[]> {
-  const [row] = await tx.$queryRaw<{ hidden: string[] }[]>`SELECT search_hidden(${eventId}::uuid) AS "hidden"`
+export async function readHiddenWords(tx: Tx, eventId: string): Promise<Phrase[]> {
+  const [row] = await tx.$queryRaw<{ hidden: Phrase[] }[]>`SELECT search_hidden_phrases(${eventId}::uuid) AS "hidden"`
   return row?.hidden ?? []
 }

@@ -1,4 +1,5 @@
 import type { RootContent } from 'hast'
+import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -63,7 +64,8 @@ export async function listSameSubjectDiscussions(
         ) matching ORDER BY "day" ${order}, ${start} ${order}, "id" LIMIT ${limit}
       ) t JOIN "Event" e ON e."id" = t."eventId"
      WHERE ${hasNotesOnSide}
-       AND t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
+       AND t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId"
+             AND (h."takenBack" OR h."hidden" AND NOT search_is_spared(h."boardId", h."title"))))
        AND asked."title" <> ALL (ARRAY(SELECT "title" FROM "Topic" WHERE "boardId" = ${ownId} AND "takenBack"))
      ORDER BY t."day" ${order}, e."startsAt" ${order}, t."id"`
 
@@ -71,13 +73,13 @@ export async function listSameSubjectDiscussions(
 }
 
 /** `hidden` is what a moderator has hidden on the board of the topic's event. Published notes may still have it. */
-export type TopicText = { blocks: RootContent[]; hidden: string[] }
+export type TopicText = { blocks: RootContent[]; hidden: Phrase[] }
 
 export async function readTopicTexts(tx: Tx, ids: readonly string[]): Promise<Map<string, TopicText>> {
   if (ids.length === 0) return new Map()
 
   const rows = await tx.$queryRaw<(TopicText & { id: string })[]>`
-    SELECT t."id", ${topicBlocksColumn}, search_hidden(t."eventId") AS "hidden"
+    SELECT t."id", ${topicBlocksColumn}, search_hidden_phrases(t."eventId") AS "hidden"
       FROM "NotesTopic" t JOIN "Notes" n USING ("eventId")
      WHERE t."id" = ANY(${ids}::uuid[]) AND t."day" IS NOT NULL`
   return new Map(rows.map(({ id, ...text }) => [id, text]))

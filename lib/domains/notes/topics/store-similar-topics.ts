@@ -44,7 +44,8 @@ const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
   ) t
   JOIN "Notes" n ON n."eventId" = t."eventId" AND n.status = 'published'
   JOIN "Event" e ON e.id = t."eventId" AND event_is_public(e)
-  WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h.hidden OR h."takenBack")))`
+  WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId"
+    AND (h."takenBack" OR h."hidden" AND NOT search_is_spared(h."boardId", h."title"))))`
 
 /**
  * The topics of earlier events whose titles are similar to `words`, most similar first. Needs a transaction of its own,

@@ -6,7 +6,7 @@ import {
   proposerLine,
   structuralHeading,
 } from '#domains/notes/text/rules-headings'
-import { firstWithoutHidden } from '#domains/notes/text/rules-text-matching'
+import { firstWithoutHidden, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { actionItemsIn, labelsOfLists } from './view-action-items.ts'
@@ -23,7 +23,7 @@ import { textsOfPart } from './view-group-blocks-by-label.ts'
 import { isShortLineAboveList, topicBodyOf } from './view-outline.ts'
 
 /** What lists quote of a topic without a takeaway: its first plain statement, or else a decision, or else a question. */
-export function firstNoteOf(nodes: readonly RootContent[], hidden: readonly string[] = []): string | null {
+export function firstNoteOf(nodes: readonly RootContent[], hidden: readonly Phrase[] = []): string | null {
   const { parts } = topicBodyOf(nodes)
   const labels = labelsOfLists(nodes.filter(isElement))
   const namesOfAttendees = [...labels].flatMap(([list, label]) => (label === 'attendance' ? linesOf(list) : []))

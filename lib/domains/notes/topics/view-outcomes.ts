@@ -1,6 +1,6 @@
 import type { Element, Root } from 'hast'
 import { votesSuffix } from '#domains/notes/text/rules-headings'
-import { firstWithoutHidden } from '#domains/notes/text/rules-text-matching'
+import { firstWithoutHidden, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { topicRangesOf } from './rules.ts'
 import { actionItemsIn, labelsOfLists } from './view-action-items.ts'
 import {
@@ -65,6 +65,6 @@ export function decisionsOf(tree: Root): Outcome[] {
 }
 
 /** Leaves out the topic if a moderator has hidden its title on the board. */
-export function withoutHiddenTopic({ text, topic }: Outcome, hidden: readonly string[]): Outcome {
+export function withoutHiddenTopic({ text, topic }: Outcome, hidden: readonly Phrase[]): Outcome {
   return { text, topic: topic && firstWithoutHidden([topic], hidden) }
 }

@@ -25,7 +25,8 @@ export async function listLatestMentions(tx: Tx, limit: number): Promise<(Mentio
       FROM (SELECT * FROM last_of_each ORDER BY "day" DESC, "startsAt" DESC, "eventId", "position" LIMIT ${limit}) m
       LEFT JOIN LATERAL (
         SELECT "slug", "title" FROM "NotesTopic" own WHERE "id" = m."topicId"
-           AND NOT EXISTS (SELECT FROM "Topic" h WHERE h."boardId" = m."eventId" AND h."title" = own."title" AND (h."hidden" OR h."takenBack"))
+           AND NOT EXISTS (SELECT FROM "Topic" h WHERE h."boardId" = m."eventId" AND h."title" = own."title"
+             AND (h."takenBack" OR h."hidden" AND NOT search_is_spared(h."boardId", h."title")))
          LIMIT 1) t ON true
      ORDER BY m."day" DESC, m."startsAt" DESC, m."eventId", m."position"`
 }
