@@ -10,6 +10,7 @@ import { t } from '#lib/translation/t'
 import type { LinkCompletion } from './editor-actions.tsx'
 import { findAndReplace } from './find-and-replace.ts'
 import { highlightNames } from './highlight-names.ts'
+import { indentLists } from './indent-lists.ts'
 
 const highlighting = HighlightStyle.define([
   { tag: tags.heading, fontWeight: '700', color: 'var(--rim)' },
@@ -53,6 +54,9 @@ const theme = EditorView.theme({
 /** What CodeMirror says to screen readers. */
 const phrases = () =>
   EditorState.phrases.of({ Completions: t('Completions'), 'Selection deleted': t('Selection deleted') })
+
+/** People press it for italics. CodeMirror would select the paragraph, which the next letter then replaces. */
+const ignoreItalicKey = { key: 'Mod-i', run: () => true }
 
 const rightToLeftLine = Decoration.line({ attributes: { dir: 'rtl' } })
 
@@ -119,7 +123,8 @@ export function mountCodeMirror(
       syntaxHighlighting(highlighting),
       autocompletion({ override: [linkCompletionSource(host.findLinks)], icons: false, activateOnTypingDelay: 250 }),
       findAndReplace(),
-      keymap.of([...markdownKeymap, ...defaultKeymap, ...historyKeymap]),
+      indentLists,
+      keymap.of([ignoreItalicKey, ...markdownKeymap, ...defaultKeymap, ...historyKeymap]),
       field.placeholder ? placeholder(field.placeholder) : [],
       theme,
       attributes.of([]),

@@ -104,7 +104,6 @@ export function NotesForm({
         {state.preview ? <TextPreview tree={state.preview} render={renderPreview} /> : null}
       </div>
       <div className="grid gap-5 lg:row-span-2">
-        {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
         <PhotosField {...field('photos')} text={text} />
         <TextInput {...field('recordingUrl')} {...link} label={t('Recording')} />
         <TextInput {...field('slidesUrl')} {...link} label={t('Slides')} />
@@ -116,6 +115,8 @@ export function NotesForm({
           autoComplete="off"
           hint={attendanceHint(notes, came)}
         />
+        {/* Last, so that a stray Tab and a space in the text can't change them. */}
+        {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
       </div>
       <div className="grid gap-5">
         {record ? <ParticipantNamesWarning {...{ record, typed }} onChathamHouseChange={setMarksNames} /> : null}

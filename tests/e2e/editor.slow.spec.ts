@@ -366,3 +366,18 @@ test('Ctrl+F finds and replaces a name that the editor hasn’t drawn', async ({
   await press(page, 'Replace all')
   await expect(typed(page)).toHaveValue(/- Someone had an outage$/)
 })
+
+test('Tab indents in a list, Ctrl+I costs no text, and Escape and Tab leave for no checkbox', async ({ page }) => {
+  await openNotes(page, '## Clocks\n\n- They drift')
+  await loaded(page)
+
+  for (const key of ['ControlOrMeta+End', 'Enter', 'Tab']) await field(page).press(key)
+  await page.keyboard.type('a ')
+  await page.keyboard.press('ControlOrMeta+i')
+  await page.keyboard.type('lot')
+  await expect(typed(page)).toHaveValue('## Clocks\n\n- They drift\n  - a lot')
+
+  for (const key of ['Shift+ArrowLeft', 'Escape', 'Tab']) await page.keyboard.press(key)
+  await expect(field(page)).not.toBeFocused()
+  await expect(page.locator('[type="checkbox"]:focus')).toHaveCount(0)
+})
