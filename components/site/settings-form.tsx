@@ -180,7 +180,9 @@ export function SettingsForm({ who, action, values, zones, logoVersion, access, 
           })}
           open={hasError(boardFields())}
         >
-          <p className="text-muted">{t('Existing boards keep their settings.')}</p>
+          <p className="text-muted">
+            {t('Upcoming boards that no one has joined follow a change, unless it makes them less private.')}
+          </p>
           <BoardSettingsFields field={field} values={typed} />
         </CollapsibleFields>
       </div>

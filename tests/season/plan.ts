@@ -3,6 +3,7 @@ import { atLatest, atUpcoming, type Step, weighted } from '#tests/season/step'
 import * as accounts from '#tests/season/steps-accounts'
 import * as board from '#tests/season/steps-board'
 import * as breaks from '#tests/season/steps-breaks'
+import { changeDefaults } from '#tests/season/steps-defaults'
 import * as door from '#tests/season/steps-door'
 import * as following from '#tests/season/steps-following'
 import * as guests from '#tests/season/steps-guests'
@@ -252,7 +253,7 @@ const forgottenBoard = inOrder(
   ),
 )
 
-/** People come after the planned end. Once the meeting is over, nothing revives it. */
+/** People come after the planned end. Once the meeting is over, only taking back its closing revives it. */
 const longMeeting = inOrder(
   organizer.publish,
   guests.rush,
@@ -309,7 +310,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     longMeeting,
     inOrder(breaks.takeBreak, breaks.resume, breaks.didNotHappen, breaks.fallSilent),
     inOrder(breaks.resume, following.stopOneSeries, series.meetTwiceAMonth, breaks.planBreak, breaks.resume),
-    inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan),
+    inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan, changeDefaults),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

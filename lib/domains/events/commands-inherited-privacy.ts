@@ -1,6 +1,6 @@
+import { type InheritedPrivacy, stricterPrivacyOf } from '#domains/site/rules-inherited-privacy'
 import { readBoardDefaults } from '#domains/site/store'
 import type { Tx } from '#lib/db/client'
-import { type InheritedPrivacy, stricterPrivacyOf } from './rules-inherited-privacy.ts'
 import { createBoardIfMissing } from './store-create-board.ts'
 
 /** The privacy that a copy of an event inherits. Null if there is no such event. */

@@ -12,6 +12,7 @@ import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent-color.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
+import { applyDefaultsToUnusedBoards } from './store-follow-defaults.ts'
 import { switchDefaultTexts } from './switch-default-texts.ts'
 import { markdownKindOfSiteText, type SiteTextKey, type SiteTexts, siteTextKeys } from './view.ts'
 
@@ -34,7 +35,7 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
 /** A logo from `prepareLogo`, or null to remove the logo. `seen` is the version that the form showed. */
 export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen?: number | undefined }
 
-/** Saves the settings, unless they were changed since `revision`. The board’s defaults apply only to new boards. */
+/** Saves the settings, unless they were changed since `revision`. */
 export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...withoutTexts } = input
@@ -59,6 +60,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?:
 
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await switchDefaultTexts(tx, language)
+    await applyDefaultsToUnusedBoards(tx, { before: await store.readBoardDefaults(tx), after: row })
     await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
     await store.saveAccessSettings(tx, { access, memberDomains })
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })

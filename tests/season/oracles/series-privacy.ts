@@ -1,11 +1,11 @@
-import type { SeriesPrivacy } from '#domains/events/rules-inherited-privacy'
+import type { SeriesPrivacy } from '#domains/site/rules-inherited-privacy'
 import { db } from '#lib/db/client'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { labelOf, type StoredEvent, type World } from '#tests/season/world'
 
-// The season never changes the site's defaults, and only the series changes who can join.
+// The season never changes the site's default privacy, and only the series changes who can join.
 
 const settings = ['chathamHouse', 'notesHidden', 'admission'] as const
 type Setting = (typeof settings)[number]

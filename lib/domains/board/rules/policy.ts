@@ -1,5 +1,5 @@
 import type { Participant, Privacy, Settings, Stage } from '#domains/board/model/state'
-import { admitsNoMore } from '#domains/events/rules-inherited-privacy'
+import { admitsNoMore } from '#domains/site/rules-inherited-privacy'
 import { writtenKeys } from './seat.ts'
 
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */

@@ -1,6 +1,6 @@
-import type { SeriesPrivacy } from '#domains/events/rules-inherited-privacy'
 import type { CoverColumns } from '#domains/events/store'
 import { isUpcoming } from '#domains/events/store'
+import type { SeriesPrivacy } from '#domains/site/rules-inherited-privacy'
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import type { SeriesFields } from './rules.ts'

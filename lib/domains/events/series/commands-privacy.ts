@@ -1,5 +1,5 @@
 import { readPrivacyOfEvent } from '#domains/events/commands-inherited-privacy'
-import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/events/rules-inherited-privacy'
+import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/site/rules-inherited-privacy'
 import { readBoardDefaults } from '#domains/site/store'
 import type { Tx } from '#lib/db/client'
 import { differingPrivacyNames, type PrivacyChange, privacyChangeOf } from './rules-privacy.ts'

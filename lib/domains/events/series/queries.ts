@@ -10,7 +10,7 @@ import { type BreakDays, breakOf, isInBreak } from '#domains/events/recurrence/r
 import { overriddenSettingsOf, settingGroupsOf } from '#domains/events/recurrence/rules-inherited-settings'
 import * as store from '#domains/events/recurrence/store'
 import { noSuchSeries } from '#domains/events/rules'
-import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/events/rules-inherited-privacy'
+import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/site/rules-inherited-privacy'
 import { readBoardDefaults } from '#domains/site/store'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'

@@ -1,4 +1,4 @@
-import { admitsNoMore, type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/events/rules-inherited-privacy'
+import { admitsNoMore, type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/site/rules-inherited-privacy'
 
 export const privacyNames = ['chathamHouse', 'notesHidden', 'admission'] as const
 export type PrivacyName = (typeof privacyNames)[number]

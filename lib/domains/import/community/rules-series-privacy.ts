@@ -1,6 +1,6 @@
-import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/events/rules-inherited-privacy'
 import { isPublishedEvent } from '#domains/events/rules-status'
 import type { RecordOf } from '#domains/export/community/schema'
+import { type SeriesPrivacy, stricterSeriesPrivacyOf } from '#domains/site/rules-inherited-privacy'
 import { defaultBoard } from '#domains/site/schema-board-defaults'
 import type { CommunityPlan } from './view.ts'
 

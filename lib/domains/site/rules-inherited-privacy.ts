@@ -1,5 +1,5 @@
-import type { BoardDefaults } from '#domains/site/schema-board-defaults'
-import type { Admission } from '#domains/site/view'
+import type { BoardDefaults } from './schema-board-defaults.ts'
+import type { Admission } from './view.ts'
 
 /** The privacy settings that a series gives its events. */
 export type SeriesPrivacy = Pick<BoardDefaults, 'chathamHouse' | 'notesHidden' | 'admission'>
