@@ -2,7 +2,7 @@ import { type APIRequestContext, expect, type Locator, type Page } from '@playwr
 import { newId } from '#lib/ids'
 import { expectInSight } from '#tests/e2e/evening/in-sight'
 import { untilSaved } from '#tests/e2e/evening/people'
-import { answerField, bottomBar, chooseInMenu, choosePhase } from '#tests/e2e/support/board-page'
+import { answerField, bottomBar, chooseInMenu, chooseInMore, choosePhase } from '#tests/e2e/support/board-page'
 import { test as base } from '#tests/e2e/support/browser'
 import { roomTopics } from '#tests/support/board/full-room'
 import { joinBoardAs } from '#tests/support/browser/guest'
@@ -282,6 +282,30 @@ test('one Undo takes back Next topic, or Voting with the end of the topic', asyn
   await expect.poll(board.saved).toMatchObject({ phase: 'voting', current: null })
   await page.getByRole('button', { name: /^Undo: You started voting/ }).click()
   await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Tea/)
+})
+
+test('a discussed topic goes back to the list, gets a new title there, and a skipped one is parked', async ({
+  page,
+  board,
+}) => {
+  const { topicId, nextId, moderate } = board
+  await moderate({ type: 'next-topic', timeboxId: await board.discuss(), topicId: nextId })
+  await moderate({ type: 'add-line', topicId, kind: 'note', text: 'Green wins' })
+  await board.open('moderator')
+  const queue = page.getByRole('region', { name: 'To discuss' })
+
+  await page.getByText('Discussed · 1').click()
+  await chooseInMore(page, 'Tea', 'Back to the list')
+  await expect(queue.getByRole('heading', { name: 'Tea', exact: true })).toBeVisible()
+  await expect(page.getByText('Discussed · 1')).toBeHidden()
+
+  await chooseInMore(page, 'Tea', 'Edit title')
+  await page.getByRole('textbox', { name: 'Title' }).fill('Green tea')
+  await page.keyboard.press('Enter')
+  await expect(queue.getByRole('heading', { name: 'Green tea' })).toBeVisible()
+
+  await button(page, 'Next topic').click()
+  await expect(page.getByRole('button', { name: /^Undo: You parked the topic/ })).toBeVisible()
 })
 
 /** Pastes and sends a text that is over the field's limit. */

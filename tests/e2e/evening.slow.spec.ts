@@ -4,7 +4,7 @@ import { linkLabeled, pressInMail } from '#tests/e2e/evening/mailbox'
 import { button, enterCall, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
 import { test, tonight } from '#tests/e2e/evening/setup'
 import { type Kind, Tally } from '#tests/e2e/evening/tally'
-import { chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
+import { chooseInMore, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
 import { addNameAs, confirmSeat, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
 import type { Clock } from '#tests/support/sites/clock'
@@ -68,6 +68,7 @@ test('an online evening of a new community has every number right, on phones and
   await test.step('Max opens the board, and listens', openBoardAndListen)
   await test.step('each person has one ballot', finishVoting)
   await test.step('Theo comes late, and is led to the call', comeLate)
+  await test.step('Olga starts too early, and the favorite goes back with its votes', startTooEarly)
   await test.step('everyone reads the notes of the first topic', discuss)
   await test.step('Lisa and Max leave, and the thumb vote doesn’t wait for them', voteWithThumbs)
   await test.step('Olga closes the board', closeBoard)
@@ -242,6 +243,16 @@ async function comeLate() {
   await expectOnOpenBoards('here')
 }
 
+async function startTooEarly() {
+  await clock.stopAt(tonight('18:19'))
+  await press(olga.laptop, 'Start the discussion')
+  await expect(olga.laptop.getByLabel(`Add a note to ${retries}`)).toBeVisible()
+  await untilSaved(olga.laptop, () => choosePhase(olga.laptop, 'Voting'))
+
+  await expect(button(nina.laptop, `Voted. Take back your vote for ${retries}`)).toBeVisible()
+  await expectOnOpenBoards('votesLeft')
+}
+
 async function discuss() {
   await clock.stopAt(tonight('18:20'))
   await press(olga.laptop, 'Start the discussion')
@@ -280,8 +291,12 @@ async function voteWithThumbs() {
 async function closeBoard() {
   await clock.skipTo(tonight('18:25:30'))
   await expectToRead(olga.laptop, 'of 3 minutes')
-  await chooseInTimer(olga.laptop, 'Finish topic')
+  await untilSaved(olga.laptop, () => chooseInTimer(olga.laptop, 'Finish topic'))
+
+  // She starts one topic too many.
+  await untilSaved(olga.laptop, () => chooseInMore(olga.laptop, queues, /^Start discussing/))
   await choosePhase(olga.laptop, 'Closing round…')
+  await expectToRead(olga.laptop, 'has only just started, so we’ll park it.')
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start closing round'))
   tally.isOver = true
 
@@ -310,6 +325,7 @@ async function publishNotes() {
   const { laptop } = olga
   tally.expectInMail(olga, await olga.mail(/^Draft of the notes/))
   await expectDraft(laptop, await eventIdOf(laptop)).toContain('Listening was worth it')
+  await expectDraft(laptop, await eventIdOf(laptop)).toMatch(new RegExp(`## Not reached.*- ${queues}`, 's'))
   await press(laptop, 'Edit notes')
   await expectToRead(laptop, `email the notes to the ${tally.seats.size} guests`)
   await expect(laptop.getByLabel('People who came')).toHaveAccessibleDescription(

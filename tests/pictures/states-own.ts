@@ -37,7 +37,7 @@ export async function ownBoards(db: Client): Promise<State[]> {
       go: async (page) => {
         await own(page, voting)
         await page.getByRole('button', { name: 'More for Backups that nobody has ever restored' }).click()
-        await page.getByRole('button', { name: /^Edit / }).click()
+        await page.getByRole('button', { name: /^Edit Backups/ }).click()
         await page.getByRole('dialog').waitFor()
       },
     },

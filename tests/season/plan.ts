@@ -6,6 +6,7 @@ import * as breaks from '#tests/season/steps-breaks'
 import { changeDefaults } from '#tests/season/steps-defaults'
 import * as door from '#tests/season/steps-door'
 import * as following from '#tests/season/steps-following'
+import * as goingBack from '#tests/season/steps-going-back'
 import * as guests from '#tests/season/steps-guests'
 import * as invitations from '#tests/season/steps-invitations'
 import * as leftOpen from '#tests/season/steps-left-open'
@@ -275,6 +276,13 @@ const longMeeting = inOrder(
   ),
 )
 
+/** The moderator presses each button too early. */
+const hastyMeeting = inOrder(
+  organizer.publish,
+  time.meetingStarts,
+  atLatest(inOrder(goingBack.startTooEarly, goingBack.skipTopic, goingBack.returnTopic, goingBack.closeTooEarly)),
+)
+
 /** How the series begins, and what happens then. */
 export type Plan = { settings: { repeat: string }; titles: { series: string; single: string }; steps: Step[] }
 
@@ -311,6 +319,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     inOrder(breaks.takeBreak, breaks.resume, breaks.didNotHappen, breaks.fallSilent),
     inOrder(breaks.resume, following.stopOneSeries, series.meetTwiceAMonth, breaks.planBreak, breaks.resume),
     inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan, changeDefaults),
+    hastyMeeting,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -22,7 +22,7 @@ const shownTopics = ({ topics }: BoardPage) =>
   topics.filter(({ hidden }) => !hidden).toSorted((a, b) => a.position - b.position)
 
 /** Sends a command with a new word, and plants the word if the site accepts it. */
-async function write(
+export async function write(
   scene: UserScene,
   kind: Word['kind'],
   choose: (word: Word, page: BoardPage) => Order | null | undefined,

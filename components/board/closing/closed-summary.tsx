@@ -16,7 +16,7 @@ import { TopicList, useTopicIds } from '#components/board/topics/list.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import type { TopicStatus } from '#domains/board/model/state'
+import type { Id } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
@@ -68,20 +68,21 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
 
 function AllTopicsAndNotes(): ReactNode {
   const hasTopics = useBoard(({ view }) => view.topics.length > 0)
+  const discussedIds = useTopicIds('discussed')
+  const openIds = useTopicIds('open')
+  const parkedIds = useTopicIds('parked')
   if (!hasTopics) return null
 
   return (
     <details className="fold" open={use(AllTopicsContext)}>
       <summary>{t('All topics and notes')}</summary>
-      <TopicGroup status="discussed" title={t('Discussed')} />
-      <TopicGroup status="open" title={t('Not reached')} />
-      <TopicGroup status="parked" title={t('Parked')} />
+      <TopicGroup ids={discussedIds} title={t('Discussed')} />
+      <TopicGroup ids={[...openIds, ...parkedIds]} title={t('Not reached')} />
     </details>
   )
 }
 
-function TopicGroup({ status, title }: { status: TopicStatus; title: string }): ReactNode {
-  const ids = useTopicIds(status)
+function TopicGroup({ ids, title }: { ids: readonly Id[]; title: string }): ReactNode {
   if (ids.length === 0) return null
 
   return (

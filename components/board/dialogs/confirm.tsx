@@ -8,8 +8,11 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
-import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
+import { useCurrentSecond, useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { Button } from '#components/ui/button.tsx'
+import type { Instant } from '#domains/board/model/state'
+import { topicIdsToPark } from '#domains/board/rules/going-back'
+import { progressOfView } from '#domains/board/view/optimistic-updates'
 import { t } from '#lib/translation/t'
 
 type Props = {
@@ -48,11 +51,18 @@ function tablesStillDiscussingText({ view, index }: BoardState): string {
   return sentences?.join('') ?? ''
 }
 
+function topicsToParkText({ view, index }: BoardState, now: Instant): string {
+  const titles = topicIdsToPark(progressOfView(view), now).map((id) => bidiIsolate(index.topics.get(id)?.title ?? ''))
+  return titles.map((title) => `${t('“{title}” has only just started, so we’ll park it.', { title })} `).join('')
+}
+
 export function CloseBoardConfirmation({ close }: { close: () => void }): ReactNode {
-  const { store } = useBoardLive()
+  const { store, practice } = useBoardLive()
   // The phase when the question was asked, so that the server refuses if someone has changed it since.
   const [from] = useState(() => phaseAfterPendingCommands(store.get()))
   const running = useBoard(tablesStillDiscussingText)
+  const now = useCurrentSecond()
+  const parked = useBoard((state) => (practice ? '' : topicsToParkText(state, now)))
   const hasStarted = useTimeHasCome(Date.parse(useBoardEvent().startsAt))
 
   const early = hasStarted
@@ -63,8 +73,10 @@ export function CloseBoardConfirmation({ close }: { close: () => void }): ReactN
   )
   return (
     <Confirmation
-      text={early + running + effect}
-      choices={[{ yes: t('Start closing round'), command: { type: 'set-phase', phase: 'closed', from } }]}
+      text={early + running + parked + effect}
+      choices={[
+        { yes: t('Start closing round'), command: { type: 'set-phase', phase: 'closed', from, keepUntouched: true } },
+      ]}
       variant="primary"
       close={close}
     />

@@ -16,6 +16,7 @@ export function logEntryText(
 ): string {
   const sentence = sentenceOf(kind as ActKind, {
     byYou: by === meId,
+    hasTarget: target !== null,
     name: personNameOf(by, named) ?? (table ? t('Someone') : t('A moderator')),
     topic: quotedTitleOf(target, named, maxTitleLength) ?? tIn('in place of a title', 'a topic'),
     person: personNameOf(target, named) ?? tIn('in place of the person in a log entry', 'someone'),
@@ -41,10 +42,10 @@ function quotedTitleOf(id: string | null, { topics }: NameIndex, maxTitleLength:
 }
 
 /** `name` is who acted. `topic` or `person` is their target. */
-type Entry = { byYou: boolean; name: string; topic: string; person: string }
+type Entry = { byYou: boolean; hasTarget: boolean; name: string; topic: string; person: string }
 
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a flat list of texts, with a case for each kind of entry
-function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): string {
+function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: Entry): string {
   switch (kind) {
     case 'phase-collecting':
       return byYou ? t('You went back to collecting topics') : t('{name} went back to collecting topics', { name })
@@ -53,6 +54,10 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
     case 'phase-discussing':
       return byYou ? t('You started the discussion') : t('{name} started the discussion', { name })
     case 'phase-closed':
+      if (hasTarget)
+        return byYou
+          ? t('You parked {topic} and closed the board', { topic })
+          : t('{name} parked {topic} and closed the board', { name, topic })
       return byYou ? t('You started the closing round') : t('{name} started the closing round', { name })
     case 'auto-closed':
       return t('The board closed by itself')
@@ -93,6 +98,7 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
     case 'park-topic':
       return byYou ? t('You parked {topic}', { topic }) : t('{name} parked {topic}', { name, topic })
     case 'unpark-topic':
+    case 'return-topic':
       return byYou ? t('You brought back {topic}', { topic }) : t('{name} brought back {topic}', { name, topic })
     case 'move-topic':
       return byYou ? t('You moved {topic}', { topic }) : t('{name} moved {topic}', { name, topic })
@@ -124,6 +130,8 @@ function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): strin
       return byYou ? t('You finished the topic') : t('{name} finished the topic', { name })
     case 'next-topic':
       return byYou ? t('You moved on to {topic}', { topic }) : t('{name} moved on to {topic}', { name, topic })
+    case 'skip-topic':
+      return byYou ? t('You parked the topic and moved on') : t('{name} parked the topic and moved on', { name })
     case 'hold-outcome':
       return byYou ? t('You stopped the countdown') : t('{name} stopped the countdown', { name })
     case 'vote-continued':

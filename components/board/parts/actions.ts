@@ -53,7 +53,9 @@ function finish({ timebox }: Current): CommandDraft {
 
 function goToNextTopic(current: Current, state: BoardState): CommandDraft {
   const topic = nextTopicOf(state)
-  return topic ? { type: 'next-topic', timeboxId: current.timebox.id, topicId: topic.id } : finish(current)
+  return topic
+    ? { type: 'next-topic', timeboxId: current.timebox.id, topicId: topic.id, keepUntouched: true }
+    : finish(current)
 }
 
 function stopCountdown({ timebox }: Current, state: BoardState): CommandDraft | null {
@@ -95,9 +97,12 @@ function switchTo(phase: Phase): CommandOf {
     if (!isModerator(state) || state.view.stage === 'closed') return null
 
     const { current, tables } = state.view
-    const finishes = current && !tables && phase !== 'discussing'
     const from = phaseAfterPendingCommands(state)
-    return { type: 'set-phase', phase, from, ...(finishes && { finishTopicId: current.topicId }) }
+    const isTopicRunning = tables ? tables.some((table) => table.current) : current !== null
+    if (phase === 'discussing' || !isTopicRunning) return { type: 'set-phase', phase, from }
+
+    const finished = current && !tables && { finishTopicId: current.topicId }
+    return { type: 'set-phase', phase, from, ...finished, keepUntouched: true }
   }
 }
 

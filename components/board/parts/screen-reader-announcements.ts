@@ -27,6 +27,7 @@ export function boardChangeAnnouncement(before: BoardView, after: BoardView): st
     voteResetAnnouncement(before, after),
     phaseTimerAnnouncement(before, after),
     thumbVoteAnnouncement(before, after),
+    endedTopicAnnouncement(before, after),
     currentTopicAnnouncement(before, after),
   ].filter((text) => text !== null)
   return news.length > 0 ? news.join(' ') : null
@@ -137,12 +138,21 @@ function thumbVoteOpenedText(view: BoardView): string {
   })
 }
 
+function endedTopicAnnouncement(before: BoardView, { topics, current, phase }: BoardView): string | null {
+  const topic = topics.find(({ id }) => id === before.current?.topicId)
+  if (topic?.status === 'parked') return t('“{title}” is parked.', { title: topic.title })
+
+  return topic?.status === 'discussed' && !current && phase !== 'closed'
+    ? t('Done: {title}', { title: topic.title })
+    : null
+}
+
 function currentTopicAnnouncement(before: BoardView, after: BoardView): string | null {
   const was = before.current
   const is = after.current
   const title = (topicId: string) =>
     after.topics.find(({ id }) => id === topicId)?.title ?? tIn('in place of a title', 'a topic')
-  if (!is) return was && after.phase !== 'closed' ? t('Done: {title}', { title: title(was.topicId) }) : null
+  if (!is) return null
   const length = durationText(is.timebox.lengthMs / 1000)
   if (is.topicId !== was?.topicId) return t('{duration} for: {title}', { duration: length, title: title(is.topicId) })
   if (is.roundId && !was.roundId) return thumbVoteOpenedText(after)

@@ -8,6 +8,7 @@ import { isModerator, mayPropose } from '#components/board/seat/people.ts'
 import { castVote, ownVoteCount, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import { pressGuardMs } from '#components/ui/use-just-changed.ts'
 import type { Instant } from '#domains/board/model/state'
+import { isNextTopicEntry } from '#domains/board/rules/going-back'
 import { grabCard } from './grab-card.ts'
 import type { CardAction, DialogAction, ShortcutAction } from './shortcut-keys.ts'
 
@@ -55,7 +56,7 @@ export function effectOfShortcut(
 /** Like its button, Next topic ignores a press that was meant for the topic before. */
 function hasTopicJustStarted({ view }: BoardState, now: Instant): boolean {
   // A topic's first timebox has the id of the command that started it.
-  const start = view.acts.findLast(({ id, kind }) => kind === 'next-topic' && id === view.current?.timebox.id)
+  const start = view.acts.findLast((act) => isNextTopicEntry(act) && act.id === view.current?.timebox.id)
   return start !== undefined && now - start.at < pressGuardMs
 }
 

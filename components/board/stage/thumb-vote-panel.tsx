@@ -151,32 +151,41 @@ function ShowYourThumb({ round }: { round: RoundView }): ReactNode {
       <p>
         <strong className="heading">{t('Show your thumb')}</strong> {fewTaps} {whoDecides}
       </p>
-      {offersSetting ? (
-        <CommandButton size="small" variant="secondary" className="needs-script" command={turnOnRealThumbs}>
-          {t('Use real thumbs from now on')}
-        </CommandButton>
-      ) : null}
+      {offersSetting ? <RealThumbsButton /> : null}
     </div>
   )
 }
 
+function RealThumbsButton(): ReactNode {
+  return (
+    <CommandButton size="small" variant="secondary" className="needs-script" command={turnOnRealThumbs}>
+      {t('Use real thumbs from now on')}
+    </CommandButton>
+  )
+}
+
 function ThumbVoteStatus({ round }: { round: RoundView }): ReactNode {
-  const hint = useBoard((state) => thumbVoteHintOf(state, round))
-  const mayStop = useActionCommand('stop-countdown') !== null
   return (
     <div className="thumbs-status">
       <p className="font-semibold">
         <PeopleDots filled={round.thumbs} total={Math.max(round.headCount, round.thumbs)} />
         {thumbVoteTurnoutText(round)}
       </p>
-      {mayStop ? (
-        <ActionButton action="stop-countdown" size="small">
-          {t('Stop countdown')}
-        </ActionButton>
-      ) : (
-        <p>{hint}</p>
-      )}
+      <ButtonOrHint round={round} />
     </div>
+  )
+}
+
+function ButtonOrHint({ round }: { round: RoundView }): ReactNode {
+  const hint = useBoard((state) => thumbVoteHintOf(state, round))
+  const mayStop = useActionCommand('stop-countdown') !== null
+  if (round.afterNoThumbs) return <RealThumbsButton />
+  if (!mayStop) return <p>{hint}</p>
+
+  return (
+    <ActionButton action="stop-countdown" size="small">
+      {t('Stop countdown')}
+    </ActionButton>
   )
 }
 

@@ -35,3 +35,8 @@ export function useTimeHasCome(time: Instant): boolean {
 export function useCurrentMinute(): number {
   return useServerTime((now) => Math.floor(now / minuteMs) * minuteMs, 5_000)
 }
+
+/** The server's time in ms, rounded up to the second. */
+export function useCurrentSecond(): number {
+  return useServerTime((now) => Math.ceil(now / 1_000) * 1_000, 1_000)
+}

@@ -5,7 +5,8 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { draftOwnerOf } from '#components/board/parts/use-draft.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#domains/board/model/state'
-import type { TopicView } from '#domains/board/view/view'
+import { wasReturned } from '#domains/board/rules/going-back'
+import type { BoardView, TopicView } from '#domains/board/view/view'
 import { wholeHour } from './topics-to-ask-about.ts'
 
 /** The viewer's unsent answers to “What should we remember?” and “What’s your takeaway?”. */
@@ -38,7 +39,7 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
   const [announcedIds] = useState(() => new Set(store.get().view.topics.flatMap(idIfDiscussed)))
 
   useEffect(() => {
-    const stored = readStoredDrafts(who, boardId, store.get().view.topics)
+    const stored = readStoredDrafts(who, boardId, store.get().view)
     setDrafts((typed) => ({ ...stored, ...typed }))
     setIsRestored(true)
   }, [who, boardId, store])
@@ -57,9 +58,11 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
 
 const idIfDiscussed = ({ id, status }: TopicView) => (status === 'discussed' ? [id] : [])
 
-/** Skips open topics, since a reloaded practice board starts over with the same ids. */
-function readStoredDrafts(who: string, boardId: Id, topics: readonly TopicView[]): Answers['drafts'] {
-  const startedIds = topics.filter(({ status }) => status !== 'open').map(({ id }) => id)
+/** Skips topics that never started, since a reloaded practice board starts over with the same ids. */
+function readStoredDrafts(who: string, boardId: Id, view: BoardView): Answers['drafts'] {
+  const startedIds = view.topics
+    .filter(({ id, status }) => status !== 'open' || wasReturned(view, id))
+    .map(({ id }) => id)
   const drafts = [...startedIds, wholeHour].map((id) => [id, readTabDraft(draftKey(who, answerKey(boardId, id)))])
   return Object.fromEntries(drafts.filter(([, text]) => text))
 }

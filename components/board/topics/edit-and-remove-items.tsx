@@ -8,6 +8,7 @@ import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import { DialogItem } from '#components/board/parts/menu-items.tsx'
 import { isModerator } from '#components/board/seat/people.ts'
 import { isStartedTopic, isUndiscussedTopic } from '#domains/board/rules/after-meeting'
+import { isKeptForNotes } from '#domains/board/rules/going-back'
 import type { TopicView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
 
@@ -15,17 +16,18 @@ import { t } from '#lib/translation/t'
 export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, hidden } = topic
   const isOwn = useBoard(({ me }) => me?.topics.includes(topicId) === true) && isUndiscussedTopic(topic)
+  const withdraws = useBoard(({ view, me }) => isOwn && !isKeptForNotes(view, topicId, me?.id))
   const moderator = useBoard(isModerator)
   if (status === 'discussing' || (!isOwn && !moderator)) return null
 
-  const word = isOwn ? t('Withdraw') : t('Remove')
+  const word = withdraws ? t('Withdraw') : t('Remove')
   const question: DialogRequest = {
     kind: 'confirm',
-    title: isOwn ? t('Withdraw your topic?') : t('Remove this topic?'),
+    title: withdraws ? t('Withdraw your topic?') : t('Remove this topic?'),
     text: t('“{title}” comes off the board. Everyone who voted for it gets their vote back.', {
       title: bidiIsolate(title),
     }),
-    choices: [{ yes: word, command: { type: isOwn ? 'withdraw-topic' : 'remove-topic', topicId } }],
+    choices: [{ yes: word, command: { type: withdraws ? 'withdraw-topic' : 'remove-topic', topicId } }],
   }
   return (
     <>
@@ -34,21 +36,25 @@ export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
           {t('Edit')}
         </DialogItem>
       ) : null}
-      <DialogItem
-        icon={Trash2}
-        aria-label={isOwn ? t('Withdraw {title}', { title }) : t('Remove {title}', { title })}
-        dialog={question}
-      >
-        {word}…
-      </DialogItem>
+      {withdraws || moderator ? (
+        <DialogItem
+          icon={Trash2}
+          aria-label={withdraws ? t('Withdraw {title}', { title }) : t('Remove {title}', { title })}
+          dialog={question}
+        >
+          {word}…
+        </DialogItem>
+      ) : null}
     </>
   )
 }
 
-/** For the author and moderators, once the topic has started. */
+/** For moderators, and for the author once the topic has started. */
 export function EditTitleItem({ topic }: { topic: TopicView }): ReactNode {
-  const mayEdit = useBoard((state) => isModerator(state) || state.me?.topics.includes(topic.id))
-  if (!mayEdit || topic.hidden || !isStartedTopic(topic)) return null
+  const mayEdit = useBoard(
+    (state) => isModerator(state) || (isStartedTopic(topic) && state.me?.topics.includes(topic.id)),
+  )
+  if (!mayEdit || topic.hidden) return null
 
   return (
     <DialogItem icon={Pencil} dialog={{ kind: 'edit-title', topicId: topic.id }}>

@@ -23,7 +23,7 @@ type Props = {
   /** `page` is the field above the topics. It also keeps the ids unique. */
   scope: 'page' | 'dialog'
   topicId?: Id
-  /** For a topic that has started, and keeps its details. */
+  /** The topic keeps its details. */
   onlyTitle?: boolean
   /** The prefilled title, when the user came through a link in the library. */
   idea?: string
@@ -60,7 +60,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
 
     // A visitor's text stays in the field while they are asked for their name.
     const clearsAtOnce = !topicId && store.get().me !== null
-    const sent = run(topicCommandOf(typed, topicId), place)
+    const sent = run(topicCommandOf(typed, topicId, onlyTitle), place)
     offerPopular(false)
     fill(clearsAtOnce ? emptyTopicDraft : typed)
 
@@ -90,7 +90,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
 
   function handleSubmit(event: FormEvent): void {
     event.preventDefault()
-    void send(onlyTitle ? { ...read(), details: first.details } : read())
+    void send(read())
   }
 
   const isMainButton =
@@ -167,9 +167,9 @@ function SimilarToTyped({ typed, ...callbacks }: SimilarProps): ReactNode {
   return found.components ? <found.components.SimilarTopics found={found} {...callbacks} /> : null
 }
 
-function topicCommandOf(draft: TopicDraft, topicId: Id | undefined): CommandDraft {
+function topicCommandOf(draft: TopicDraft, topicId: Id | undefined, onlyTitle: boolean): CommandDraft {
   const text = { title: draft.title.trim().replaceAll('\n', ' '), details: draft.details.trim() }
-  if (topicId) return { type: 'edit-topic', topicId, ...text }
+  if (topicId) return { type: 'edit-topic', topicId, ...text, ...(onlyTitle && { onlyTitle }) }
 
   return { type: 'propose', ...text, ...(draft.anonymous && { anonymous: true as const }) }
 }

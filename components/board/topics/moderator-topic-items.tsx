@@ -39,8 +39,8 @@ export function ModeratorTopicItems({ topic }: { topic: TopicView }): ReactNode 
           {tIn('verb', 'Park')}
         </CommandItem>
       ) : null}
-      {status === 'parked' ? (
-        <CommandItem icon={Undo2} command={{ type: 'unpark-topic', topicId }}>
+      {status === 'parked' || status === 'discussed' ? (
+        <CommandItem icon={Undo2} command={{ type: status === 'parked' ? 'unpark-topic' : 'return-topic', topicId }}>
           {t('Back to the list')}
         </CommandItem>
       ) : null}

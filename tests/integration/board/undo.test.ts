@@ -53,3 +53,27 @@ it('separates topics with their paper votes, including those that had no room on
   accepted(await run(claim, boardId, { type: 'unmerge-topic', topicId }))
   expect(await votes()).toEqual([2, 1])
 })
+
+it('saves a skipped and a returned topic as not discussed, and undoes both', async () => {
+  const boardId = await aBoard()
+  const { claim } = await aMember('Mo', 'organizer')
+  const tea = await aTopic(claim, boardId, 'Tea')
+  const naps = await aTopic(claim, boardId, 'Naps')
+  const cups = await aTopic(claim, boardId, 'Cups')
+  const saved = () => db().topic.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
+  accepted(await run(claim, boardId, { type: 'set-phase', phase: 'discussing' }))
+  accepted(await run(claim, boardId, { type: 'start-topic', topicId: tea }))
+  accepted(await run(claim, boardId, { type: 'add-line', topicId: tea, kind: 'note', text: 'Hot' }))
+  accepted(await run(claim, boardId, { type: 'next-topic', topicId: naps, keepUntouched: true }))
+  const before = await saved()
+
+  accepted(await run(claim, boardId, { type: 'next-topic', topicId: cups, keepUntouched: true }))
+  accepted(await run(claim, boardId, { type: 'return-topic', topicId: tea }))
+  expect(await saved()).toMatchObject(
+    ['open', 'parked', 'discussing'].map((status) => ({ status, discussedOrder: null })),
+  )
+
+  const { acts } = accepted(await getBoard(claim, boardId))
+  for (const { id } of acts.slice(-2).reverse()) accepted(await run(claim, boardId, { type: 'undo', actId: id }))
+  expect(await saved()).toEqual(before)
+})

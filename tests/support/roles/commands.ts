@@ -70,6 +70,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'set-paper-votes': { cells: moderators, on: 'voting', send: ({ theirs }) => ({ topicId: theirs, votes: 0 }) },
   'park-topic': { cells: moderators, send: ({ theirs }) => ({ topicId: theirs }) },
   'unpark-topic': { cells: refusing('not-parked'), send: ({ theirs }) => ({ topicId: theirs }) },
+  'return-topic': { cells: refusing('not-finished'), send: ({ theirs }) => ({ topicId: theirs }) },
   'move-topic': { cells: moderators, send: ({ mine, theirs }) => ({ topicId: theirs, beforeId: mine }) },
   'merge-topics': { cells: moderators, send: ({ mine, theirs }) => ({ topicId: theirs, intoId: mine }) },
   'unmerge-topic': { cells: refusing('not-merged'), send: ({ theirs }) => ({ topicId: theirs }) },

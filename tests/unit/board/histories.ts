@@ -17,6 +17,7 @@ const OFTEN: Partial<Record<CommandDraft['type'], number>> = {
   ...{ 'drop-topic': 2, 'carry-topic': 2, 'carry-in': 2, hide: 3, undo: 4, 'take-over': 3 },
   ...{ 'readmit-participant': 2, 'make-moderator': 2, 'end-moderator': 2, 'next-topic': 3, 'hold-outcome': 2 },
   ...{ 'time-up': 2, 'round-up': 2, 'outcome-due': 2, join: 2, 'moderator-back': 2, 'let-go': 2, sit: 3 },
+  'lower-hand': 3,
 }
 
 /** Every command, repeated as often as it is tried. */

@@ -207,13 +207,15 @@ describe('after any history', () => {
       ...{ topics: shown(board.topics), participants: shown(board.participants) },
       lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
-    always(({ before, after, command }) => {
+    always(({ before, after, command, by }) => {
       if (before.stage !== 'closed' || ['forget', 'undo', 'reopen'].includes(command.type)) return
       const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest', 'clear-attendance'].includes(
         command.type,
       )
       const answerId = command.type === 'add-topic-takeaway' ? command.id : null
-      if (!aboutPeople) expect(bare(after, answerId)).toEqual(bare(before))
+      const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
+      const takenBackId = line?.kind === 'takeaway' && 'id' in by && line.authorId === by.id ? line.id : null
+      if (!aboutPeople) expect(bare(after, answerId ?? takenBackId)).toEqual(bare(before, takenBackId))
 
       // A guest who signs in takes their ballot along, which must not change the result.
       if (command.type === 'claim-guest') expect(resultOf(after)).toEqual(resultOf(before))

@@ -58,3 +58,15 @@ it('shows the new title at once, with the details', () => {
 
   expect(view.topics.find(({ id }) => id === 'naps')).toMatchObject(reworded)
 })
+
+it('lets a moderator change only the title of a waiting topic, and logs it even for their own', () => {
+  const onlyTitle = { ...reword, onlyTitle: true }
+
+  for (const id of ['mo', 'bo']) {
+    const board = act(waiting, { id, moderator: true }, onlyTitle)
+    expect(board.topics.get('naps')).toMatchObject(reworded)
+    expect(board.acts.get('reword')).toMatchObject({ kind: 'edit-topic', by: id })
+  }
+  expect(answer(waiting, ana, onlyTitle)).toBe('not-yours')
+  expect(answer(waiting, mo, { ...onlyTitle, topicId: 'none' })).toBe('no-such-topic')
+})

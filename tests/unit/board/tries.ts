@@ -74,7 +74,8 @@ export function commandFor(
   // Sometimes they refer to a topic, timebox or clock that is over.
   const aims =
     attempt.pick % 12 === 11 ? aimsOf(attempt.type, { current: null, clock: null }) : aimsOf(attempt.type, board)
-  return { ...command, ...aims }
+  const keepUntouched = ['set-phase', 'next-topic', 'finish-topic'].includes(command.type) && attempt.pick % 3 === 1
+  return { ...command, ...aims, ...(keepUntouched && { keepUntouched }) }
 }
 
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a flat, exhaustive switch, with one case for a command
@@ -101,7 +102,7 @@ function chosenFor(
     case 'let-go':
       return { type, id, topicId, participantId: board.topics.get(topicId)?.authorId ?? participantId }
     case 'edit-topic':
-      return { type, id, topicId, title: word, details: pick % 2 === 0 ? word : '' }
+      return { type, id, topicId, title: word, details: pick % 2 === 0 ? word : '', onlyTitle: pick % 3 === 0 }
     case 'set-phase': {
       const phase = pick > 55 ? 'closed' : (['collecting', 'voting', 'discussing', 'discussing'] as const)[pick % 4]
       const finish = pick % 16 === 1 && { finishTopicId: board.current?.topicId ?? topicId }
@@ -115,6 +116,10 @@ function chosenFor(
       return { type, id, table: (pick % 3) + 1 }
     case 'start-topic':
       return { type, id, topicId }
+    case 'next-topic':
+      return { type, id, timeboxId: '', topicId }
+    case 'finish-topic':
+      return { type, id, timeboxId: '' }
     case 'extend-timebox':
       return { type, id, timeboxId: '', seconds: (pick - 20) * 10 + 1 }
     case 'thumb':
@@ -141,8 +146,9 @@ function chosenFor(
       return { type, id, roundId: round?.id ?? 'none', actsAt: round?.actsAt ?? noon }
     }
     case 'unpark-topic':
+    case 'return-topic':
     case 'unmerge-topic': {
-      const status = type === 'unpark-topic' ? 'parked' : 'merged'
+      const status = { 'unpark-topic': 'parked', 'return-topic': 'discussed', 'unmerge-topic': 'merged' }[type]
       const found = [...board.topics.values()].find((topic) => topic.status === status)
       return { type, id, topicId: pick % 5 > 0 && found ? found.id : topicId }
     }

@@ -13,6 +13,7 @@ import {
 import { tableNumbers, tableStateOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { introducerOf, topicsMergedInto } from '#domains/board/model/topic-order'
 import { countUndiscussedTopics } from '#domains/board/rules/after-meeting'
+import { progressOfBoard } from '#domains/board/rules/going-back'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#domains/board/rules/limits'
 import { isOnlyActingModerator } from '#domains/board/rules/policy'
 import type { Situation } from '#domains/board/rules/rule-input-types'
@@ -42,6 +43,7 @@ export function buildSituationForRuleChecks(board: Board, by: Sender): Situation
     moderator: by.moderator,
     me: me
       ? {
+          id: by.id,
           moderator: by.moderator,
           deputy: isOnlyActingModerator(board, by.id),
           // An RSVP link's own limit skips topics without a name, so the board's limit for guests must stop a flood.
@@ -91,6 +93,7 @@ export function buildSituationForRuleChecks(board: Board, by: Sender): Situation
       const person = board.participants.get(id)
       return person !== undefined && isRemovedByModerator(person)
     },
+    progress: () => progressOfBoard(board),
     votesFor: (topicId) => board.ballots.get(by.id)?.get(topicId) ?? 0,
   }
 }

@@ -21,7 +21,7 @@ import {
   openTopicIdsOf,
   topicsMergedInto,
 } from '#domains/board/model/topic-order'
-import { isStartedTopic } from '#domains/board/rules/after-meeting'
+import { editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#domains/board/rules/carry-over'
 import { boardSizeOf, checkBoardCapacity } from '#domains/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#domains/board/rules/policy'
@@ -44,7 +44,7 @@ import { closeLeftOpenBoard } from './close-left-open.ts'
 import {
   decideTimebox,
   decideTimerCommand,
-  finishTopics,
+  endTopics,
   topicStartedEventOf,
   withoutUnavailableNextTopic,
 } from './discussion.ts'
@@ -132,7 +132,7 @@ function decideParticipantCommand(
   if (exceedsRole) return refuse(exceedsRole)
 
   // Logged even for a moderator's own topic, or the missing entry would reveal who wrote an anonymous one.
-  if (command.type === 'edit-topic' && by.moderator && isStartedTopic(board.topics.get(command.topicId)))
+  if (command.type === 'edit-topic' && by.moderator && editsOnlyTitle(command, board.topics.get(command.topicId)))
     return ok(withModeratorLogEntry(board, command, by.id, events, at))
 
   const written = recordWritingBrowser(board.participants.get(by.id), seatBrowser, events, at)
@@ -217,7 +217,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return ok(hideEarlyVoteCounts(board, at))
     case 'auto-close':
     case 'close-for-notes':
-      return closeLeftOpenBoard(board, command, setPhase(board, 'closed', at), at)
+      return closeLeftOpenBoard(board, command, setPhase(board, { phase: 'closed' }, at), at)
     case 'clear-attendance':
       return command.participantId
         ? ok([{ type: 'attendance-taken-back', participantId: command.participantId, at }])
@@ -257,7 +257,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
     case 'edit-topic': {
       const { topicId, title } = command
       const topic = board.topics.get(topicId)
-      const { details } = topic && isStartedTopic(topic) ? topic : command
+      const { details } = topic && editsOnlyTitle(command, topic) ? topic : command
       return [{ type: 'topic-edited', topicId, title, details, at }]
     }
     case 'withdraw-topic':
@@ -271,6 +271,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: 'topic-parked', topicId: command.topicId, at }]
     case 'unpark-topic':
       return requeueTopic(board, { type: 'topic-unparked', topicId: command.topicId, at })
+    case 'return-topic':
+      return requeueTopic(board, { type: 'topic-returned', topicId: command.topicId, at })
     case 'move-topic':
       return [{ type: 'topic-moved', topicId: command.topicId, beforeId: command.beforeId, at }]
     case 'merge-topics': {
@@ -309,7 +311,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: 'paper-votes-set', topicId: command.topicId, votes: command.votes, at }]
 
     case 'set-phase':
-      return setPhase(board, command.phase, at)
+      return setPhase(board, command, at)
     case 'reopen':
       return [boardReopenedEventOf(board, by.started === true, at)]
     case 'start-clock': {
@@ -391,13 +393,14 @@ function boardReopenedEventOf(board: Board, started: boolean, at: Instant): Boar
 const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
 
 /**
- * The events that change the phase; none if the board is already in it. Leaving the discussion finishes every running topic.
+ * The events that change the phase; none if the board is already in it. Leaving the discussion ends every running topic.
  * When voting ends, topics are sorted by votes and the moderator's order is discarded, unless no open topic has votes.
  */
-function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
+function setPhase(board: Board, command: { phase: Phase; keepUntouched?: boolean }, at: Instant): BoardEvent[] {
+  const { phase } = command
   if (phase === board.phase) return []
 
-  const finished = finishTopics(board, runningTopicsOf(board), at)
+  const ended = endTopics(board, runningTopicsOf(board), command, at)
   const switches = stageAndPermissionsOfPhase(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: tieBreakSeedAt(at) } : {}
 
@@ -406,7 +409,7 @@ function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   const voteIsOver = phase !== 'voting' && wasOpen && !votesAreHidden(after)
   const byVotes = voteIsOver && hasVotesOnOpenTopics(board) ? { byVotes: true as const } : {}
 
-  return [...finished, { type: 'phase-set', phase, ...switches, ...lot, ...byVotes, at }]
+  return [...ended, { type: 'phase-set', phase, ...switches, ...lot, ...byVotes, at }]
 }
 
 /** Adds a topic imported from another tool, without an author. Its old votes become its `interest`. */

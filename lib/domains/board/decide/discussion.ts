@@ -6,11 +6,13 @@ import {
   findTopic,
   type Id,
   type Instant,
+  type Phase,
   type Round,
   type Timebox,
   timeboxSeconds,
 } from '#domains/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#domains/board/model/tables'
+import { isUntouched, progressOfBoard, topicIdsToPark } from '#domains/board/rules/going-back'
 import { headCountOf, OVERRULE_MS, thumbVoteOutcomeOf } from '#domains/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#domains/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -24,9 +26,10 @@ import type { SystemCommand } from './people.ts'
 export function withoutUnavailableNextTopic(board: Board, command: BoardCommand): BoardCommand {
   if (command.type !== 'next-topic') return command
 
-  const topic = findTopic(board, command.topicId)
+  const { topicId, ...rest } = command
+  const topic = findTopic(board, topicId)
   const isAvailable = topic?.status === 'open' && !topic.hidden
-  return isAvailable ? command : { type: 'finish-topic', id: command.id, timeboxId: command.timeboxId }
+  return isAvailable ? command : { ...rest, type: 'finish-topic' }
 }
 
 /** The events for a timebox command that has passed all checks, or none if its timebox is no longer running. */
@@ -64,9 +67,9 @@ function eventsOfTimeboxCommand(
     case 'continue-topic':
       return startNextTimebox(board, current, command.id, at)
     case 'finish-topic':
-      return finishTopics(board, [current], at)
+      return endTopics(board, [current], command, at)
     case 'next-topic':
-      return [...finishTopics(board, [current], at), topicStartedEventOf(board, command, current.table, at)]
+      return [...endTopics(board, [current], command, at), topicStartedEventOf(board, command, current.table, at)]
     case 'hold-outcome':
       return roundId ? [{ type: 'outcome-held', roundId, at }] : []
     case 'thumb':
@@ -161,7 +164,28 @@ export function topicStartedEventOf(
   return { type: 'topic-started', topicId, timebox, ...tableFieldOf(board, table), at }
 }
 
-export function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {
+/** Finishes running topics, except the untouched ones that the command keeps for later. */
+export function endTopics(
+  board: Board,
+  running: readonly RunningTopic[],
+  { keepUntouched, phase }: { keepUntouched?: boolean; phase?: Phase },
+  at: Instant,
+): BoardEvent[] {
+  if (!keepUntouched) return finishTopics(board, running, at)
+
+  const progress = progressOfBoard(board)
+  const goesBack = phase === 'collecting' || phase === 'voting'
+  const idsToPark = topicIdsToPark(progress, at)
+  const kept = running.filter(({ topicId }) =>
+    goesBack ? isUntouched(progress, topicId, at) : idsToPark.includes(topicId),
+  )
+  const finished = running.filter((topic) => !kept.includes(topic))
+
+  const type = goesBack ? 'start-taken-back' : 'topic-parked'
+  return [...kept.map(({ topicId }): BoardEvent => ({ type, topicId, at })), ...finishTopics(board, finished, at)]
+}
+
+function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)
   return running.map(({ topicId, table }, index) => ({

@@ -26,7 +26,7 @@ export function withModeratorLogEntry(
 ): BoardEvent[] {
   if (events.length === 0) return events
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
-  const act = { kind, by: by || null, target: logEntryTargetOf(command) }
+  const act = { kind, by: by || null, target: logEntryTargetOf(command), ...logFieldsOfParking(command, events) }
   // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
   // Nor has a new title, since the log keeps no texts.
   if (command.type === 'set-tables' || command.type === 'name-table' || command.type === 'edit-topic')
@@ -108,6 +108,7 @@ export type ActKind =
   | `${'drop' | 'carry'}-topics`
   | `${'show' | 'hide'}-votes`
   | 'shorten-timebox'
+  | 'skip-topic'
   | `vote-${'continued' | 'moved-on'}`
   | 'moderator-back'
   | 'auto-closed'
@@ -130,6 +131,14 @@ function logEntryKindOf(command: Logged, before: Board, after: Board): ActKind {
     default:
       return command.type
   }
+}
+
+/** What differs in the entry of a command that parked a topic instead of finishing it. */
+function logFieldsOfParking({ type }: Logged, [first]: BoardEvent[]): { kind?: ActKind; target?: Id } {
+  if (first?.type !== 'topic-parked') return {}
+  if (type === 'next-topic') return { kind: 'skip-topic' }
+
+  return type === 'set-phase' ? { target: first.topicId } : { kind: 'park-topic', target: first.topicId }
 }
 
 function logEntryTargetOf(command: Logged): Id | null {

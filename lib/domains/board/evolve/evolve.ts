@@ -21,6 +21,7 @@ import { RESET_ON_LEAVING, withoutRolesAndVotes, withoutSpeakerAndDeputy } from 
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
 import { moveTopic } from './move-topic.ts'
 import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participants-in-undo-data.ts'
+import { returnTopic, takeBackStart } from './return-topic.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import { type Ballots, resetVotes, transferGuestVotesToMember, withoutSelfVotes, withVotesAdded } from './votes.ts'
@@ -91,6 +92,10 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return unmergeTopic(board, event.topicId, event.whole === true)
     case 'topic-parked':
       return parkTopic(board, event.topicId, event.at)
+    case 'topic-returned':
+      return returnTopic(board, event.topicId)
+    case 'start-taken-back':
+      return takeBackStart(board, event.topicId, event.at)
     case 'topic-unparked':
       return withTopic(board, event.topicId, { status: 'open' })
 

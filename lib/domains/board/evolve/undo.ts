@@ -2,6 +2,7 @@ import type { BoardEvent } from '#domains/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
+import { isNextTopicEntry } from '#domains/board/rules/going-back'
 import { totalVotesCastBy, votesConflictWithSettings } from '#domains/board/rules/votes'
 import { withoutHandsAndSpeaker } from './discussion.ts'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './repair-votes-after-undo.ts'
@@ -91,7 +92,7 @@ export function mayUndo(board: Board, act: Act): boolean {
  * `next-topic` nor join the queue of the earlier topic.
  */
 function withoutHandsOfNextTopic(board: Board, act: Act): Board {
-  return act.kind === 'next-topic' ? withoutHandsAndSpeaker(board, tableNumberOf(act)) : board
+  return isNextTopicEntry(act) ? withoutHandsAndSpeaker(board, tableNumberOf(act)) : board
 }
 
 type FieldChange = UndoData[number]

@@ -33,6 +33,8 @@ type PlainEvent =
   | { type: 'topic-edited'; topicId: Id; title: string; details: string; takenBack?: true }
   | { type: 'topic-removed'; topicId: Id; withdrawn: boolean }
   | { type: 'topic-parked' | 'topic-unparked'; topicId: Id }
+  /** Both put a topic back on the list: one that was discussed, and one that is running. */
+  | { type: 'topic-returned' | 'start-taken-back'; topicId: Id }
   | { type: 'intro-offered'; topicId: Id; participantId: Id }
   | { type: 'intro-withdrawn'; topicId: Id }
   | { type: 'topic-dropped' | 'topic-carried'; topicId: Id }

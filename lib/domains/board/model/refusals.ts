@@ -79,6 +79,8 @@ export const refusalMessages = perLanguage(
       'hidden-by-moderator': ['conflict', t('A moderator hid this, so you can’t change it.')],
 
       'not-parked': ['conflict', t('This topic isn’t parked.')],
+      'not-finished': ['conflict', t('This topic isn’t marked as discussed.')],
+      'has-notes': ['conflict', t('Others have added notes to this topic, so you can’t withdraw it.')],
       'not-closed': ['conflict', t('You can do that once the board is closed.')],
       'rating-over': ['conflict', t('The board closed more than a week ago, so you can’t rate the event anymore.')],
       'closing-round-over': ['conflict', t('The board closed more than a day ago, so the closing round is over.')],

@@ -101,6 +101,12 @@ const timeboxCommand = <T extends string>(type: T) => z.strictObject({ ...timebo
 const handCommand = <T extends string>(type: T) =>
   z.strictObject({ ...personRef, topicId: expectedId, type: z.literal(type) })
 const phase = z.enum(['collecting', 'voting', 'discussing', 'closed'], { error: tLater('Choose a phase.') })
+const keepUntouched = z
+  .boolean()
+  .exactOptional()
+  .describe(
+    'Doesn’t finish a topic that first started under a minute ago, and has no note or thumb vote. Going back to collecting or voting returns it to the list. Otherwise it is parked, but only if another topic has a note or ran two minutes.',
+  )
 const leftoverCommand = <T extends string>(type: T) =>
   z.strictObject({
     id,
@@ -130,13 +136,25 @@ export const boardCommand = z.discriminatedUnion(
       .strictObject({ id, type: z.literal('propose'), title, details, anonymous: z.literal(true).exactOptional() })
       .describe('The command’s `id` becomes the id of the topic.'),
     z.strictObject({ id, type: z.literal('carry-in'), fromBoardId: id, fromTopicId: id }),
-    z.strictObject({ ...topicRef, type: z.literal('edit-topic'), title, details }),
+    z.strictObject({
+      ...topicRef,
+      type: z.literal('edit-topic'),
+      title,
+      details,
+      onlyTitle: z
+        .boolean()
+        .exactOptional()
+        .describe('Ignores `details`, and lets a moderator change anyone’s waiting topic.'),
+    }),
     topicCommand('withdraw-topic'),
     topicCommand('remove-topic'),
     topicCommand('offer-intro'),
     topicCommand('withdraw-intro'),
     topicCommand('park-topic'),
     topicCommand('unpark-topic'),
+    topicCommand('return-topic').describe(
+      'Puts a discussed topic back on the list, with its notes and the votes that weren’t spent since.',
+    ),
     z.strictObject({ ...topicRef, type: z.literal('move-topic'), beforeId: id.nullable() }),
     z.strictObject({ ...topicRef, type: z.literal('merge-topics'), intoId: id }),
     topicCommand('unmerge-topic'),
@@ -174,8 +192,9 @@ export const boardCommand = z.discriminatedUnion(
       finishTopicId: id
         .exactOptional()
         .describe(
-          'The running topic to finish when going back to collecting or voting. Without it, or in a split room, that gets `topic-in-progress` while a topic runs.',
+          'The running topic to finish when going back to collecting or voting. Without it, or in a split room, that gets `topic-in-progress` while a topic runs, unless `keepUntouched` returns every running topic.',
         ),
+      keepUntouched,
     }),
     plainCommand('reopen'),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema(tField('The time'), 10) }),
@@ -217,7 +236,9 @@ export const boardCommand = z.discriminatedUnion(
     }),
     timeboxCommand('end-timebox'),
     timeboxCommand('continue-topic'),
-    timeboxCommand('finish-topic').describe('Starts no other topic. Neither does the outcome of a thumb vote.'),
+    timeboxCommand('finish-topic')
+      .extend({ keepUntouched })
+      .describe('Starts no other topic. Neither does the outcome of a thumb vote.'),
     z
       .strictObject({
         ...timeboxRef,
@@ -225,6 +246,7 @@ export const boardCommand = z.discriminatedUnion(
         topicId: id.describe(
           'The topic to start at the same table. If it is hidden or no longer open, the running topic is only finished, and the entry in `acts` has the `kind` `finish-topic`.',
         ),
+        keepUntouched,
       })
       .describe(
         'Finishes the topic of `timeboxId` and starts `topicId`, as one entry in `acts` with one `undo`. It is refused once that timebox is gone, so two senders never skip a topic.',

@@ -1,6 +1,7 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#domains/board/model/state'
 import { dayMs } from '#lib/time/lengths'
+import { wasReturned } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'
@@ -19,6 +20,10 @@ export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean
 /** Whether a topic is running or was discussed. Only its title can change then. */
 export function isStartedTopic(topic: { status: TopicStatus } | undefined): boolean {
   return topic?.status === 'discussing' || topic?.status === 'discussed'
+}
+
+export function editsOnlyTitle(command: { onlyTitle?: boolean }, topic: { status: TopicStatus } | undefined): boolean {
+  return command.onlyTitle === true || isStartedTopic(topic)
 }
 
 export function countUndiscussedTopics(
@@ -65,7 +70,8 @@ export function checkAddTopicTakeaway(situation: Situation, topicId: Id, now: In
 
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
-  if (topic.status !== 'discussed') return 'not-discussed'
+  // Someone may have begun their takeaway before the topic went back to the list.
+  if (topic.status !== 'discussed' && !wasReturned(situation.progress(), topicId)) return 'not-discussed'
 
   return checkNotHidden(topic) ?? checkRoomForLine(situation)
 }

@@ -1,4 +1,5 @@
 import type { Current, Id, Instant, LineKind, Phase, Stage, TopicStatus } from '#domains/board/model/state'
+import type { Progress } from './going-back.ts'
 import type { BoardSize } from './limits.ts'
 
 /**
@@ -46,6 +47,7 @@ export type Situation = {
   /** Whether a moderator has removed this participant. */
   removed(id: Id): boolean
   votesFor(topicId: Id): number
+  progress(): Progress
 }
 
 /** `round`: the current timebox's thumb vote. `undoable`: the table's last moderator log entry, if it can be undone. */
@@ -56,6 +58,7 @@ export type TableFacts = {
 }
 
 export type SenderFacts = {
+  id: Id
   moderator: boolean
   /** The sender is only the acting moderator, who stands in while no moderator is connected. */
   deputy: boolean

@@ -10,9 +10,10 @@ import {
   checkRateMeeting,
   checkRemoveLineAfterClosing,
   checkSetTakeaway,
-  isStartedTopic,
+  editsOnlyTitle,
   isUndiscussedTopic,
 } from './after-meeting.ts'
+import { isKeptForNotes, isUntouched } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
   checkCallOnSpeaker,
@@ -62,6 +63,7 @@ const ACCESS = {
   'withdraw-intro': { by: 'participants' },
   'park-topic': { by: 'moderators', logged: true },
   'unpark-topic': { by: 'moderators', logged: true },
+  'return-topic': { by: 'moderators', logged: true },
   'move-topic': { by: 'moderators', logged: true },
   'merge-topics': { by: 'moderators', logged: true },
   'unmerge-topic': { by: 'moderators', logged: true },
@@ -172,7 +174,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'edit-topic':
       return checkEditTopic(situation, command)
     case 'withdraw-topic':
-      return checkOwnUndiscussedTopic(situation, command.topicId)
+      return checkWithdrawTopic(situation, command.topicId)
     case 'remove-topic':
       return checkRemoveTopic(situation, command.topicId)
     case 'offer-intro':
@@ -183,6 +185,8 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkParkTopic(situation, command.topicId)
     case 'unpark-topic':
       return checkUnparkTopic(situation, command.topicId)
+    case 'return-topic':
+      return checkReturnTopic(situation, command.topicId)
     case 'move-topic':
       return (
         checkTopicOpen(situation, command.topicId) ??
@@ -217,7 +221,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return situation.voting ? checkTopicOpen(situation, command.topicId) : 'not-voting'
 
     case 'set-phase':
-      return checkSetPhase(situation, command)
+      return checkSetPhase(situation, command, now)
     case 'reopen':
       if (situation.me?.deputy) return 'not-for-deputies'
       return situation.stage === 'closed' ? null : 'not-closed'
@@ -307,22 +311,37 @@ function checkOwnUndiscussedTopic(situation: Situation, topicId: Id): RefusalCod
   return isUndiscussedTopic(topic) ? null : 'topic-not-open'
 }
 
+function checkWithdrawTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  const refused = checkOwnUndiscussedTopic(situation, topicId)
+  if (refused) return refused
+
+  return isKeptForNotes(situation.progress(), topicId, situation.me?.id) ? 'has-notes' : null
+}
+
+function checkReturnTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  const topic = situation.topic(topicId)
+  if (!topic) return 'no-such-topic'
+  return topic.status === 'discussed' ? null : 'not-finished'
+}
+
 type EditTopic = Extract<BoardCommand, { type: 'edit-topic' }>
 
 function checkEditTopic(situation: Situation, command: EditTopic): RefusalCode | null {
   const topic = situation.topic(command.topicId)
-  const refused = isStartedTopic(topic)
+  const refused = editsOnlyTitle(command, topic)
     ? checkRewordTopic(situation, command)
     : (checkOwnUndiscussedTopic(situation, command.topicId) ?? checkNotHidden(topic))
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
-/** A started topic keeps its details, so the command must repeat them or leave them out. */
-function checkRewordTopic(situation: Situation, { topicId, details }: EditTopic): RefusalCode | null {
+/** The topic keeps its details, so a command without `onlyTitle` must repeat them or leave them out. */
+function checkRewordTopic(situation: Situation, { topicId, details, onlyTitle }: EditTopic): RefusalCode | null {
   const topic = situation.topic(topicId)
-  if (!topic?.mine && !situation.me?.moderator) return 'not-yours'
+  if (!topic) return 'no-such-topic'
+  if (!topic.mine && !situation.me?.moderator) return 'not-yours'
+  if (topic.status === 'merged') return 'topic-not-open'
 
-  const keepsDetails = details === '' || details === topic?.details
+  const keepsDetails = onlyTitle || details === '' || details === topic.details
   return checkNotHidden(topic) ?? (keepsDetails ? null : 'topic-not-open')
 }
 
@@ -333,7 +352,8 @@ function checkRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null
 
 function checkSetPhase(
   situation: Situation,
-  { phase, from, finishTopicId }: Extract<BoardCommand, { type: 'set-phase' }>,
+  { phase, from, finishTopicId, keepUntouched }: Extract<BoardCommand, { type: 'set-phase' }>,
+  now: Instant,
 ): RefusalCode | null {
   // Refuses if the phase has changed since the sender saw it (`from`), unless it is already the requested one.
   if (phase !== situation.phase && from !== undefined && from !== situation.phase) return 'moved-on'
@@ -341,9 +361,11 @@ function checkSetPhase(
   const goesBack = phase === 'collecting' || phase === 'voting'
   const running = situation.tables.find(({ current }) => current)?.current
   if (!goesBack || !running) return null
-  if (!finishTopicId || situation.tables.length > 1) return 'topic-in-progress'
+  if (finishTopicId && situation.tables.length === 1) return finishTopicId === running.topicId ? null : 'moved-on'
 
-  return finishTopicId === running.topicId ? null : 'moved-on'
+  const progress = situation.progress()
+  const returnsAll = keepUntouched && progress.running.every(({ topicId }) => isUntouched(progress, topicId, now))
+  return returnsAll ? null : 'topic-in-progress'
 }
 
 function checkUndo(situation: Situation, actId: Id): RefusalCode | null {

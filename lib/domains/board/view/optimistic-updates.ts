@@ -7,7 +7,8 @@ import {
   isHiddenUntilVoting,
   type ThumbValue,
 } from '#domains/board/model/state'
-import { countUndiscussedTopics, isStartedTopic } from '#domains/board/rules/after-meeting'
+import { countUndiscussedTopics, editsOnlyTitle } from '#domains/board/rules/after-meeting'
+import type { Progress } from '#domains/board/rules/going-back'
 import type { Situation } from '#domains/board/rules/rule-input-types'
 import { type LoggedCommand, refusalOfCommand } from '#domains/board/rules/rules'
 import { ok, type Result } from '#lib/result'
@@ -47,6 +48,13 @@ export function applyPendingCommands(
 
 export function viewerTableOf({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
+}
+
+/** A view has only each table's last thumb vote. */
+export function progressOfView(view: BoardView): Progress {
+  const { topics, lines, acts, tables = [view] } = view
+  const running = tables.flatMap(({ current }) => current ?? [])
+  return { topics, lines, acts, running, rounds: tables.flatMap(({ round }) => round ?? []) }
 }
 
 function buildSituationFromView({ view, me }: ClientState): Situation {
@@ -115,6 +123,7 @@ function buildSituationFromView({ view, me }: ClientState): Situation {
       return { mine: id === me?.id, guest, moderates: moderates === true, handUp: hand !== undefined, table }
     },
     removed: (id) => view.removed.some((person) => person.id === id),
+    progress: () => progressOfView(view),
     votesFor: (topicId) => me?.votes.filter((id) => id === topicId).length ?? 0,
   }
 }
@@ -164,13 +173,13 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     }
     case 'edit-topic': {
       const { topicId, title, details } = command
-      if (isStartedTopic(view.topics.find(({ id }) => id === topicId)))
-        return { me, view: withTopicChange(view, topicId, { title, pending: true }) }
+      const topic = view.topics.find(({ id }) => id === topicId)
+      const text = editsOnlyTitle(command, topic) ? { title } : { title, details }
 
-      const secrets = me.secrets?.map((own) => (own.id === topicId ? { id: topicId, title, details } : own))
+      const secrets = me.secrets?.map((own) => (own.id === topicId ? { ...own, ...text } : own))
       if (secrets?.some(({ id }) => id === topicId))
         return { me: { ...me, secrets }, view: withTopicChange(view, topicId, { pending: true }) }
-      return { me, view: withTopicChange(view, topicId, { title, details, pending: true }) }
+      return { me, view: withTopicChange(view, topicId, { ...text, pending: true }) }
     }
     case 'offer-intro':
       return { me, view: withTopicChange(view, command.topicId, { introducerId: me.id }) }

@@ -47,6 +47,7 @@ const round = z
       .nullable()
       .describe('`undecided` leaves the decision to the moderator.'),
     actsAt: instant.nullable().describe('When the outcome takes effect. Null if it will not, or already has.'),
+    afterNoThumbs: flag.describe('For moderators, while the vote is open: no one voted in the table’s previous one.'),
   })
   .describe('The open thumb vote, or else the last one.')
 export type RoundView = z.infer<typeof round>

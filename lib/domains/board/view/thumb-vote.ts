@@ -5,11 +5,12 @@ import { headCountOf, thumbCountsOf } from '#domains/board/rules/thumb-vote'
 import type { RoundView } from './schemas.ts'
 
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
-  const last = lastThumbVote(board, table)
+  const last = thumbVoteAtTable(board, table) ?? lastThumbVote(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
   const { id, topicId, endsAt, outcome, actsAt } = last
   const open = last.closedAt === null
   const counts = !open || (kind === 'moderator' && endsAt === null)
+  const afterNoThumbs = open && kind === 'moderator' && lastThumbVote(board, table, last)?.thumbs.size === 0
   return {
     id,
     topicId,
@@ -20,14 +21,16 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
     tally: counts ? thumbCountsOf(last) : null,
     outcome,
     actsAt,
+    ...(afterNoThumbs && { afterNoThumbs }),
   }
 }
 
-/** A table's thumb vote on its current timebox, or else its latest vote. Equal start times are decided by higher id. */
-function lastThumbVote(board: Board, table: number): Round | undefined {
-  let last = thumbVoteAtTable(board, table)
-  if (last) return last
-  const rounds = [...board.rounds.values()].filter(({ topicId }) => tableNumberOf(board.topics.get(topicId)) === table)
+/** A table's latest thumb vote, besides `except`. Equal start times are decided by higher id. */
+function lastThumbVote(board: Board, table: number, except?: Round): Round | undefined {
+  let last: Round | undefined
+  const rounds = [...board.rounds.values()].filter(
+    (round) => round !== except && tableNumberOf(board.topics.get(round.topicId)) === table,
+  )
   for (const round of rounds)
     if (!last || round.openedAt > last.openedAt || (round.openedAt === last.openedAt && round.id > last.id))
       last = round

@@ -146,7 +146,10 @@ it('shows progress on the pressed button only, not on others at the same place',
   expect(busy('mo', three, [PersonActions, { person: bo }], make)).toEqual(['Make moderator: Bo'])
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: boardPlace }
   expect(busy('mo', talking, [RaisedHandsSheet, hands], call)).toEqual(['Call on Bo'])
-  const next = { command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps' }, place: boardPlace }
+  const next = {
+    command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps', keepUntouched: true },
+    place: boardPlace,
+  }
   expect(busy('mo', talking, [Bar, { of: DiscussionBar }], next)).toEqual(['Next topic'])
   const park = { command: { type: 'park-topic' as const, topicId: 'tea' }, place: boardPlace }
   expect(busy('mo', voting, [VoteButton, tea], park)).toEqual([])
@@ -172,8 +175,11 @@ it('starts voting at once and keeps the votes, and finishes a running topic unle
   const onCups = act(once, by('mo'), { type: 'start-topic', topicId: 'cups' })
   const running = inHands('mo', onCups, PhaseItems, {})
   running.click('Voting', 1)
-  expect(running.sent()).toEqual([{ type: 'set-phase', phase: 'voting', from: 'discussing', finishTopicId: 'cups' }])
-  const split = inHands('mo', act(onCups, by('mo'), { type: 'set-tables', count: 2 }), PhaseItems, {})
+  expect(running.sent()).toEqual([
+    { type: 'set-phase', phase: 'voting', from: 'discussing', finishTopicId: 'cups', keepUntouched: true },
+  ])
+  const noted = act(onCups, by('mo'), { type: 'add-line', topicId: 'cups', kind: 'note', text: 'Big' })
+  const split = inHands('mo', act(noted, by('mo'), { type: 'set-tables', count: 2 }), PhaseItems, {})
   split.click('Voting', 1)
   expect(split.refused()).toEqual(['topic-in-progress'])
   const between = inHands('mo', once, PhaseItems, {})

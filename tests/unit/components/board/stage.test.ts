@@ -68,6 +68,20 @@ describe('the Roman vote on the stage', () => {
       expect(words(board, 'mo', closed)).not.toContain(offer)
   })
 
+  it('offers real thumbs from the start of a vote if the one before had no tap', () => {
+    const offer = 'Use real thumbs from now on'
+    const endsAt = closed + minutes(3)
+    function nextVote(board: Board): Board {
+      const continued = act(board, mo, { type: 'continue-topic', id: 'more' }, closed)
+      return act(continued, site, { type: 'time-up', timeboxId: 'more', endsAt, countedIds: ['ana', 'mo'] }, endsAt)
+    }
+
+    expect(words(nextVote(votingOnTea()), 'mo', endsAt)).toContain(offer)
+    expect(stage(nextVote(votingOnTea()), 'mo', endsAt)).toContain('Thumb up')
+    expect(words(nextVote(votingOnTea()), 'ana', endsAt)).not.toContain(offer)
+    expect(words(nextVote(counted('up')), 'mo', endsAt)).not.toContain(offer)
+  })
+
   it('asks someone without a table to choose one', () => {
     const board = act(votingOnTea(), mo, { type: 'set-tables', count: 2 }, opened)
     expect(words(board, 'ana', opened)).toMatch(/Discussing now Tea .* · table 1.*Which table are you at/)

@@ -87,7 +87,9 @@ it('puts moderator actions into one menu, named after the topic', () => {
   const board = act(topics(), by('mo'), { type: 'propose', id: 'mine', title: 'Mine', details: '' })
   const names = [...card('mo', board, 'mine').matchAll(/<button[^>]*aria-label="([^"]*)"/g)].map(([, name]) => name)
   expect(names).toEqual(['More for Mine', 'Vote for Mine'])
-  expect(wordsOf(sheet('mo', board))).toBe('Tea Ana Vote Move to top Move up Move down Merge… Park Hide Remove…')
+  expect(wordsOf(sheet('mo', board))).toBe(
+    'Tea Ana Vote Move to top Move up Move down Merge… Park Edit title Hide Remove…',
+  )
   expect(wordsOf(sheet('bo', board))).toBe('Tea Ana Vote')
 })
 

@@ -1,0 +1,90 @@
+import { type Board, type Current, findLine, type Id, type Instant } from '#domains/board/model/state'
+import { runningTopicsOf } from '#domains/board/model/tables'
+import { minuteMs } from '#lib/time/lengths'
+
+// When a topic that has started doesn't count as discussed.
+
+const UNTOUCHED_MS = minuteMs
+/** A board without notes may be only a trial until a topic has run this long. */
+const REAL_DISCUSSION_MS = 2 * minuteMs
+
+type LogEntry = { kind: string; target: Id | null; at: Instant; undone?: boolean }
+
+/** What has happened to the topics so far. The server takes it from the board, the browser from its view. */
+export type Progress = {
+  topics: readonly { id: Id; spentMs: number }[]
+  running: readonly Current[]
+  /** The notes of a merged topic are under the topic that it was merged into. */
+  lines: readonly { topicId: Id; authorId?: Id }[]
+  rounds: readonly { topicId: Id }[]
+  acts: readonly LogEntry[]
+}
+
+export function progressOfBoard(board: Board): Progress {
+  const lines = [...board.lines.values()].flatMap(({ id, topicId, authorId }) =>
+    topicId && findLine(board, id) ? { topicId: board.topics.get(topicId)?.mergedInto ?? topicId, authorId } : [],
+  )
+  return {
+    topics: [...board.topics.values()].filter(({ status }) => status !== 'removed'),
+    running: runningTopicsOf(board),
+    lines,
+    rounds: [...board.rounds.values()],
+    acts: [...board.acts.values()],
+  }
+}
+
+/** Whether this log entry ended one topic and started its `target`. */
+export function isNextTopicEntry({ kind }: Pick<LogEntry, 'kind'>): boolean {
+  return kind === 'next-topic' || kind === 'skip-topic'
+}
+
+/** Whether a running topic first started under a minute ago, pauses included, and has no note or thumb vote. */
+export function isUntouched(progress: Progress, topicId: Id, now: Instant): boolean {
+  const startedAt = firstStartOf(progress, topicId)
+  if (startedAt === undefined || now - startedAt >= UNTOUCHED_MS) return false
+
+  const hasRunLonger = progress.topics.some(
+    (topic) => topic.id === topicId && timeSpentOn(progress, topic, now) >= UNTOUCHED_MS,
+  )
+  return !hasRunLonger && ![...progress.lines, ...progress.rounds].some((item) => item.topicId === topicId)
+}
+
+/** The running topics that Next topic and Closing round park. None in a quick trial, which should still get notes. */
+export function topicIdsToPark(progress: Progress, now: Instant): Id[] {
+  const isRealDiscussion =
+    progress.lines.length > 0 ||
+    progress.topics.some((topic) => timeSpentOn(progress, topic, now) >= REAL_DISCUSSION_MS)
+  if (!isRealDiscussion) return []
+
+  return progress.running.map(({ topicId }) => topicId).filter((id) => isUntouched(progress, id, now))
+}
+
+/** Whether a moderator has put this topic back on the list after it was discussed. */
+export function wasReturned({ acts }: Pick<Progress, 'acts'>, topicId: Id): boolean {
+  return acts.some(({ kind, target, undone }) => kind === 'return-topic' && target === topicId && !undone)
+}
+
+/** Whether withdrawing a topic would delete what others wrote in its discussion. */
+export function isKeptForNotes(
+  progress: Pick<Progress, 'acts' | 'lines'>,
+  topicId: Id,
+  authorId: Id | undefined,
+): boolean {
+  return (
+    wasReturned(progress, topicId) &&
+    progress.lines.some((line) => line.topicId === topicId && line.authorId !== authorId)
+  )
+}
+
+/** Ignores starts that were taken back, by Undo or by going back to an earlier phase. */
+function firstStartOf({ acts }: Progress, topicId: Id): Instant | undefined {
+  const done = acts.filter(({ undone }) => !undone)
+  const wentBack = done.findLastIndex(({ kind }) => kind === 'phase-voting' || kind === 'phase-collecting')
+  const starts = done.slice(wentBack + 1).filter((entry) => entry.kind === 'start-topic' || isNextTopicEntry(entry))
+  return starts.find(({ target }) => target === topicId)?.at
+}
+
+function timeSpentOn({ running }: Progress, { id, spentMs }: Progress['topics'][number], now: Instant): number {
+  const since = running.find(({ topicId }) => topicId === id)?.clockStartedAt ?? now
+  return spentMs + now - since
+}
