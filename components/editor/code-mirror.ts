@@ -56,6 +56,7 @@ const phrases = () =>
   EditorState.phrases.of({ Completions: t('Completions'), 'Selection deleted': t('Selection deleted') })
 
 /** People press it for italics. CodeMirror would select the paragraph, which the next letter then replaces. */
+// Not translated: the name of a key.
 const ignoreItalicKey = { key: 'Mod-i', run: () => true }
 
 const rightToLeftLine = Decoration.line({ attributes: { dir: 'rtl' } })
