@@ -253,6 +253,7 @@ test.describe('on a phone, before the event', () => {
     await bar.getByRole('link', { name: 'Save a seat' }).click()
     await expect(page).toHaveURL(`/events/${event.slug}#rsvp`)
     await expect(page.getByLabel('Your name')).toHaveValue(name)
+    await expect(page.getByLabel('What should we talk about?')).toHaveCount(0)
     await page.getByLabel('Email', { exact: true }).fill(email)
     await saveSeatButton(page).click()
 
@@ -275,6 +276,40 @@ test.describe('on a phone, before the event', () => {
     await expect(page.locator('.topic')).toContainText('Your topic')
     await expect(bar).not.toContainText('seat')
     await expect(bottomBar(earlierTab)).not.toContainText('seat')
+  })
+
+  test('a voter who confirms in another browser finds their vote there', async ({ page, context }) => {
+    const event = await aMeeting('A vote, then a seat', { joinUrl: room })
+    const email = freshAddress('vera')
+    await page.goto(`/events/${event.slug}/board`)
+    await propose(page, 'Clock skew')
+    await addNameAs(page, 'Vera', 'Propose')
+    await page.getByRole('button', { name: 'Vote for Clock skew' }).click()
+    await expect
+      .poll(async () => (await (await page.request.get(`/api/boards/${event.id}`)).json()).me.votes)
+      .toHaveLength(1)
+    await bottomBar(page).getByRole('link', { name: 'Save a seat' }).click()
+    await expect(page.getByLabel('Your name')).toHaveValue('Vera')
+    await page.getByLabel('Email', { exact: true }).fill(email)
+    await saveSeatButton(page).click()
+    await expect(page.getByRole('main')).toContainText('Check your email')
+
+    const firstBrowser = await context.cookies()
+    await context.clearCookies()
+    await page.goto(await awaitConfirmLink(page.request, email))
+    await expect(page.getByLabel('Bring along my vote from the board')).toBeChecked()
+    await confirmSeat(page)
+    await page.getByRole('link', { name: 'Vote on topics' }).click()
+    await expect(page.getByRole('button', { name: 'Take back your vote for Clock skew' })).toBeVisible()
+    await expect(page.locator('.topic')).not.toContainText('Your topic')
+
+    await context.clearCookies()
+    await context.addCookies(firstBrowser)
+    await page.reload()
+    await expect(page.getByText('Your votes moved to your RSVP.', { exact: true })).toBeInViewport()
+    await expect(page.getByRole('button', { name: 'I have a seat' })).toBeInViewport()
+    await expect(page.getByRole('button', { name: 'Vote for Clock skew' })).toBeDisabled()
+    await expect(page.locator('.topic')).toContainText('Your topic')
   })
 
   test('a member who lacks the board’s code is asked for it, and isn’t told that they are signed out', async ({

@@ -16,6 +16,7 @@ import * as meetings from '#tests/season/steps-meetings'
 import * as membersOnly from '#tests/season/steps-members-only'
 import * as messages from '#tests/season/steps-messages'
 import * as notes from '#tests/season/steps-notes'
+import * as oneVoter from '#tests/season/steps-one-voter'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
 import * as series from '#tests/season/steps-series'
@@ -320,6 +321,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     inOrder(breaks.resume, following.stopOneSeries, series.meetTwiceAMonth, breaks.planBreak, breaks.resume),
     inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan, changeDefaults),
     hastyMeeting,
+    inOrder(time.startWorker, organizer.publish, oneVoter.moveVotes, board.vote),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

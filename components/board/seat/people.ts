@@ -30,7 +30,7 @@ export function hasGivenOnlyName({ me, index }: BoardState): boolean | undefined
 export function hasRsvpNow(state: BoardState): boolean {
   const { hasRsvp, seat, member } = state.viewer
 
-  return Boolean(hasRsvp || seat) || (member === null && hasGivenOnlyName(state) === false)
+  return Boolean(hasRsvp || seat || state.me?.votesMoved) || (member === null && hasGivenOnlyName(state) === false)
 }
 
 /** Whether the viewer should still save a seat. Moderators need none, and once the event is live, people can walk in. */

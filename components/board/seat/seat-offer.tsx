@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { rememberNameOnBoard } from '#components/events/remembered-name-on-board.ts'
+import { rememberHasTopicOnBoard } from '#components/events/remembered-topic-on-board.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
 import { paths } from '#lib/paths'
@@ -30,8 +31,10 @@ export function SeatOffer({ idea }: { idea: string }): ReactNode {
   const openDialog = useDialog()
   const isVisitor = useBoard(({ viewer }) => viewer.member === null)
   const guestName = useBoard(({ me }) => (me?.guest ? me.name : ''))
+  const hasTopic = useBoard(({ me }) => Boolean(me?.topics.length))
 
   useEffect(() => rememberNameOnBoard(id, guestName), [id, guestName])
+  useEffect(() => rememberHasTopicOnBoard(id, hasTopic), [id, hasTopic])
 
   return (
     <div className={cx('seat-offer', guestName && seatOffer && 'is-crowded')}>

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
+import type { BoardState } from '#components/board/live/store.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -47,7 +48,7 @@ export function WhoYouAre({ slug }: { slug: string }): ReactNode {
   return (
     <>
       {hasJustArrived && mayBeSomeoneElse ? <WhoseSeat name={guestName} /> : null}
-      {hasOnlyName ? <NamesakeHint /> : null}
+      {hasOnlyName ? <SecondDeviceHint /> : null}
     </>
   )
 }
@@ -113,18 +114,23 @@ function MergeOffer({ guest, name, other }: { guest: string; name: string; other
   )
 }
 
-/** People are never merged by name, so this only says how to do it. */
-function NamesakeHint(): ReactNode {
+/** People are never merged by a name or a typed address, so this only says how to do it. */
+function SecondDeviceHint(): ReactNode {
   const openDialog = useDialog()
-  const isShown = useBoard(
-    ({ view, me }) => view.stage !== 'closed' && idsWithEqualNames(view.people).has(me?.id ?? ''),
-  )
-  if (!isShown) return null
+  const hint = useBoard(secondDeviceHintOf)
+  if (!hint) return null
 
   return (
     <div className="board-line text-fine text-muted">
-      <p>{t('Your name is here twice. Both you?')}</p>
+      <p>{hint}</p>
       <HaveSeatButton size="small" onClick={() => openDialog({ kind: 'sign-in' })} />
     </div>
   )
+}
+
+function secondDeviceHintOf({ view, me }: BoardState): string | null {
+  if (view.stage === 'closed' || !me) return null
+  if (me.votesMoved) return t('Your votes moved to your RSVP.')
+
+  return idsWithEqualNames(view.people).has(me.id) ? t('Your name is here twice. Both you?') : null
 }

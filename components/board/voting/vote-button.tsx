@@ -14,6 +14,7 @@ import { castVote, ownVoteCount, takeVoteBack } from './use-voting.ts'
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
 function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
+  if (me?.votesMoved) return refusalMessages()['votes-moved'][1]
   if (!view.settings.selfVotes && me?.topics.includes(topicId)) return refusalMessages()['own-topic'][1]
   return me?.votesLeft === 0 ? refusalMessages()['no-votes-left'][1] : ''
 }

@@ -10,7 +10,7 @@ import { shownVotesLeftOf } from './possible-votes.ts'
 
 /** The viewer's remaining votes, while voting is open. Votes for which there is no topic are left out. */
 export function VotesLeft(): ReactNode {
-  const isShown = useBoard((state) => state.view.voting && isOnBoard(state))
+  const isShown = useBoard((state) => state.view.voting && isOnBoard(state) && !state.me?.votesMoved)
   const cast = useBoard(({ view, me }) => view.settings.votesEach - (me?.votesLeft ?? 0))
   const left = useBoard(shownVotesLeftOf)
   const total = cast + left

@@ -3,6 +3,7 @@ import type { BoardState } from '#components/events/board-link.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { MovableVotes } from '#domains/board/queries-movable-votes'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { answersToFormFields, checkRsvpAnswers } from '#domains/events/rules-rsvp-questions'
 import { freeSeatCount, isFull } from '#domains/events/seats-and-waitlist/view'
@@ -75,6 +76,7 @@ type Props = {
   link: RsvpLinkView
   draft: Draft | null
   board: BoardState
+  movableVotes?: MovableVotes | null
   signedInAs: string | null
   /** On a site for members only, no one can RSVP for another address. */
   membersOnly: boolean
@@ -113,7 +115,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
 }
 
 /** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
-function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNode {
+function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Props): ReactNode {
   // If the guest already has an RSVP, Confirm leaves its seats as they are, so only a new RSVP shows seat details.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
@@ -192,9 +194,21 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
             defaultChecked={link.plusOnes > (link.known?.rsvp?.plusOnes ?? 0)}
           />
         ) : null}
+        {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} />
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
+  )
+}
+
+function MoveVotesField({ votes, draft }: { votes: MovableVotes; draft: Draft | null }): ReactNode {
+  return (
+    <Checkbox
+      name="moveVotes"
+      label={t('Bring along {count, plural, one {my vote} other {my # votes}} from the board', { count: votes.count })}
+      {...(votes.areNamed && { hint: t('This board shows your name with your votes.') })}
+      defaultChecked={!draft || draft.values.moveVotes === 'on'}
+    />
   )
 }

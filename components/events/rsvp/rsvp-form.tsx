@@ -11,6 +11,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { FillInNameFromBoard } from './fill-in-name-from-board.tsx'
+import { UnlessTopicOnBoard } from './unless-topic-on-board.tsx'
 
 type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
 
@@ -28,12 +29,14 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
       </div>
       <ExtraRsvpFields event={event} draft={draft} />
       {board?.stage === 'closed' ? null : (
-        <TextInput
-          {...field('topic')}
-          label={t('What should we talk about?')}
-          optional
-          hint={t('We’ll add it to the board, with your name unless the board hides names.')}
-        />
+        <UnlessTopicOnBoard eventId={event.id}>
+          <TextInput
+            {...field('topic')}
+            label={t('What should we talk about?')}
+            optional
+            hint={t('We’ll add it to the board, with your name unless the board hides names.')}
+          />
+        </UnlessTopicOnBoard>
       )}
       <Checkbox
         scope="rsvp"

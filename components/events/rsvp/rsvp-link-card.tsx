@@ -13,6 +13,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
+import type { MovableVotes } from '#domains/board/queries-movable-votes'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
@@ -48,6 +49,7 @@ export type RsvpLinkCardProps = {
   draft: Draft | null
   /** The state of the event's board, which says whether it still accepts topics. */
   board: BoardState
+  movableVotes?: MovableVotes | null
   /** The action that the guest just completed, or null. */
   done: RsvpOutcome | null
   changing: boolean

@@ -48,7 +48,9 @@ export const retentionRules: readonly RetentionRule[] = [
     since: `to_timestamp("expire" / 1000.0) - interval '1 day'`,
   },
   {
-    what: tLater('An RSVP you haven’t confirmed: the email address, name, and topic you typed'),
+    what: tLater(
+      'An RSVP you haven’t confirmed: the email address, name, and topic you typed, and which guest you are on the board',
+    ),
     why: tLater('so the link in your email works'),
     seconds: 7 * daySeconds,
     table: 'RsvpRequest',

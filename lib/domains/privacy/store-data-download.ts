@@ -43,7 +43,8 @@ export async function readRowsByEmail(tx: Tx, current: string, addresses: readon
   const byTime = { orderBy: { createdAt: 'asc' } } as const
   const requests = await tx.rsvpRequest.findMany({
     where: { email },
-    omit: { id: true, eventId: true },
+    // Anyone can type an address, so the guest may be someone else.
+    omit: { id: true, eventId: true, guestId: true },
     include: { event },
     ...byTime,
   })

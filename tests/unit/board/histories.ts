@@ -39,10 +39,15 @@ const TO_AN_OUTCOME: Try[] = [
   ...[0, 1, 2, 3, 4].map((who): Try => ({ type: 'thumb', who, pick: who % 2, passes: 1_000 })),
   { type: 'round-up', who: 0, pick: 0, passes: 20_000 },
 ]
+const TO_A_HELD_OUTCOME: Try[] = [...TO_AN_OUTCOME, { type: 'hold-outcome', who: 0, pick: 0, passes: 1_000 }]
 const TO_A_VOTE: Try[] = [
   ...TO_A_TOPIC.slice(0, 2),
   { type: 'set-phase', who: 0, pick: 1, passes: 1_000 },
   ...[1, 2, 3, 4].map((who): Try => ({ type: 'vote', who, pick: who % 2, passes: 1_000 })),
+]
+const TO_MOVED_VOTES: Try[] = [
+  ...TO_A_VOTE,
+  ...[1, 2, 3].map((pick): Try => ({ type: 'move-votes', who: 0, pick, passes: 1_000 })),
 ]
 const TO_A_RETURN: Try[] = [
   ...TO_A_VOTE,
@@ -128,6 +133,8 @@ export const historyOf = (types: readonly CommandDraft['type'][]): fc.Arbitrary<
           TO_A_ROUND,
           TO_A_ROUND,
           TO_AN_OUTCOME,
+          TO_A_HELD_OUTCOME,
+          TO_MOVED_VOTES,
           TO_A_PAUSE,
           TO_THE_END,
           TO_A_DROP,

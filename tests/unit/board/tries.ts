@@ -195,6 +195,11 @@ function chosenFor(
         name: word,
         hidden: pick === 7,
       }
+    case 'move-votes': {
+      const personId = `person-${who % 3}`
+      const here = [...board.participants.values()].find((one) => one.personId === personId)
+      return { type, id, guestId: person(pick), personId, participantId: here?.id ?? id, name: word }
+    }
     case 'admit-seat': {
       const personId = `person-${who % 3}`
       const here = [...board.participants.values()].find((one) => one.personId === personId)

@@ -1,5 +1,6 @@
 import { getPublicTopicsOfEvent } from '#domains/board/queries'
 import { getCarryOverTopicsForRsvp } from '#domains/board/queries-carry-over'
+import { getMovableVotes } from '#domains/board/queries-movable-votes'
 import { getUsesCheckIn } from '#domains/events/check-in/queries'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
@@ -14,7 +15,7 @@ import { withViewerAttendanceMode } from '#domains/events/view-as-attended'
 import { getIsOutsider } from '#domains/site/queries'
 import type { Actor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { currentFormDraft } from '#lib/http/current-request'
+import { currentCookies, currentFormDraft } from '#lib/http/current-request'
 import { withoutPictures } from '#lib/markdown/without-pictures'
 import { paths } from '#lib/paths'
 
@@ -29,6 +30,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
 
   const board = await getPublicTopicsOfEvent(actor, event.id)
   const carryOver = past ? null : await loadTopicsToCarryOver(actor, link)
+  const movableVotes = await getMovableVotes(link, await currentCookies())
   const draft = await currentFormDraft('rsvp-link', draftId)
 
   // Only a guest with a seat has `access`.
@@ -50,6 +52,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
     soon,
     board,
     carryOver,
+    movableVotes,
     draft,
     access,
     directions,

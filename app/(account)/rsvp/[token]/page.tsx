@@ -65,6 +65,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         link={link}
         draft={draft}
         board={board}
+        movableVotes={page.movableVotes}
         done={done}
         changeId={draft?.values.id || newId()}
         changing={query.change !== undefined || draft?.values.action === 'change'}

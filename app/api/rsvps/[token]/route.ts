@@ -1,4 +1,5 @@
 import { guestTopics } from '#domains/board/commands-carry-over'
+import { tryMoveVotes } from '#domains/board/commands-move-votes'
 import { actByLink } from '#domains/events/pages/api'
 import { runRsvpLinkAction } from '#domains/events/rsvp/commands-link-actions'
 import { sessionCookie } from '#lib/auth/session'
@@ -15,7 +16,10 @@ export const POST = handleForm(
     const userAgent = request.headers.get('user-agent') ?? ''
     const done = await runRsvpLinkAction(actor, params.token, body, { userAgent, topics: guestTopics })
     if (!done.ok) return done
-    const { session, outcome = body.action } = done.value
+
+    const { session, voteMove, outcome = body.action } = done.value
+    if (voteMove) await tryMoveVotes(voteMove)
+
     const cookies = session ? [await sessionCookie(session.id), knownBrowserCookie(session.email)] : []
     return ok({ to: `${paths.rsvp(params.token)}?done=${outcome}`, json: { done: body.action }, cookies })
   },

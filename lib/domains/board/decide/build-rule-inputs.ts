@@ -52,6 +52,7 @@ export function buildSituationForRuleChecks(board: Board, by: Sender): Situation
           removed: me.removedAt !== null,
           table: me.table,
           votesLeft: settings.votesEach - votesSpent(board, by.id),
+          votesMoved: me.votesMoved,
           topicsLeft: remainingTopicQuotaOf(board, by.id, by.moderator),
           linesLeft: remainingLineQuotaOf(board, by.id, by.moderator),
           takeaway: findClosingTakeaway(board, by.id),

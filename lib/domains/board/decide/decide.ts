@@ -50,6 +50,7 @@ import {
 } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
+import { decideMoveVotes } from './move-votes.ts'
 import {
   type ActingModeratorFacts,
   checkBecomeActingModerator,
@@ -222,6 +223,8 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return command.participantId
         ? ok([{ type: 'attendance-taken-back', participantId: command.participantId, at }])
         : ok([{ type: 'attendance-cleared', at }])
+    case 'move-votes':
+      return decideMoveVotes(board, command, at)
     case 'claim-guest':
       return linkGuestToMember(board, command, at)
     case 'forget':

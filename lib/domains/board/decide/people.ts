@@ -25,6 +25,7 @@ export type SystemCommand =
   | { type: 'clear-attendance'; id: Id; participantId?: Id }
   | JoinCommand
   | AdmitSeatCommand
+  | MoveVotesCommand
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
   | { type: 'attend'; id: Id; participantId: Id; occasion: Occasion }
   | { type: 'list'; id: Id; participantId: Id }
@@ -46,6 +47,7 @@ export const SYSTEM_COMMANDS = {
     attend: true,
     list: true,
     'claim-guest': true,
+    'move-votes': true,
     'hide-name': true,
     'restore-name': true,
     rename: true,
@@ -77,6 +79,9 @@ export type AdmitSeatCommand = Omit<JoinCommand, 'type'> & {
   /** The browser's guest, who is merged into the participant next. */
   guestId: Id | null
 }
+
+/** Moves a guest's votes to a person, who joins the board if needed. */
+export type MoveVotesCommand = Omit<JoinCommand, 'type'> & { type: 'move-votes'; guestId: Id }
 
 export type AdmissionFacts = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
 

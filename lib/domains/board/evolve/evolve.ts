@@ -24,7 +24,14 @@ import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participant
 import { returnTopic, takeBackStart } from './return-topic.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
-import { type Ballots, resetVotes, transferGuestVotesToMember, withoutSelfVotes, withVotesAdded } from './votes.ts'
+import {
+  type Ballots,
+  moveVotes,
+  resetVotes,
+  transferGuestVotesToMember,
+  withoutSelfVotes,
+  withVotesAdded,
+} from './votes.ts'
 
 /** Returns the board after one event, without validating the event. Leaves `version` and `lastAt` to `applyEvents`. */
 export function evolve(board: Board, event: BoardEvent): Board {
@@ -191,7 +198,13 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'written-in':
       return withWritingBrowser(board, event)
     case 'guest-claimed':
-      return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
+      return withParticipant(board, event.participantId, {
+        personId: event.personId,
+        name: event.name,
+        votesMoved: false,
+      })
+    case 'votes-moved':
+      return moveVotes(board, event.guestId, event.participantId)
     case 'guest-merged': {
       const { guestId, participantId, at } = event
       const merged = mergeGuestIntoMember(board, guestId, participantId, at)
@@ -274,6 +287,7 @@ const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as 
 
 const NEW_PARTICIPANT = {
   hasBoardName: false,
+  votesMoved: false,
   writtenIn: {},
   removedAt: null,
   hidden: false,

@@ -1,6 +1,7 @@
-import { withEntry, withoutEntry } from '#domains/board/model/immutable-maps'
+import { withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import { type Ballot, type Board, type Id, isAuthorShown, votesAreHidden } from '#domains/board/model/state'
 import { addVotes, withBallot } from './merge-topics.ts'
+import { moveGuestVotesInUndoData } from './participants-in-undo-data.ts'
 
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
 
@@ -12,6 +13,20 @@ export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestI
   })
 
   return { ballots: ballot ? withEntry(now.ballots, memberId, ballot) : now.ballots, merged: new Map(merged) }
+}
+
+/** Gives a guest's votes to a member. The guest stays on the board, with all that they wrote. */
+export function moveVotes(board: Board, guestId: Id, memberId: Id): Board {
+  const { ballots, merged } = transferGuestVotesToMember(board, board, guestId, memberId)
+  const moved: Board = {
+    ...board,
+    ballots: withoutEntry(ballots, guestId),
+    merged,
+    participants: withFields(board.participants, guestId, { votesMoved: true }),
+    acts: moveGuestVotesInUndoData(board.acts, guestId, memberId),
+  }
+
+  return { ...moved, ballots: withoutSelfVotes(moved, memberId) }
 }
 
 /**

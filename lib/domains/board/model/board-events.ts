@@ -18,6 +18,7 @@ type PlainEvent =
   | { type: 'joined'; participantId: Id; personId: Id | null; name: string; unlisted?: true }
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
+  | { type: 'votes-moved'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
   | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed'; participantId: Id }
   /** Updates `Participant.writtenIn`. Without a browser, it removes the keys. */

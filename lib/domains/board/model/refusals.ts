@@ -104,6 +104,7 @@ export const refusalMessages = perLanguage(
       'no-clock': ['conflict', t('No timer is running.')],
       'not-voting': ['conflict', t('Voting isn’t open right now.')],
       'no-votes-left': ['conflict', t('You’re out of votes. Take one back to use it here.')],
+      'votes-moved': ['conflict', t('Your votes moved to your RSVP. To change them here, press “I have a seat”.')],
       'already-voted': ['conflict', t('You’ve already voted for this topic.')],
       'no-such-vote': ['conflict', t('You have no vote on this topic to take back.')],
 

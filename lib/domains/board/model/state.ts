@@ -150,6 +150,8 @@ export type Participant = {
    * others can only have joined by proposing a topic, so listing them would reveal them as authors.
    */
   listed: boolean
+  /** A guest whose votes went to the person who confirmed their RSVP. They get no new ones. */
+  votesMoved: boolean
   done: boolean
   /** When the participant raised their hand; null if it is down. */
   handAt: Instant | null

@@ -68,6 +68,7 @@ export type SenderFacts = {
   /** The table that the sender chose. */
   table: number | null
   votesLeft: number
+  votesMoved?: boolean
   topicsLeft: number
   linesLeft: number
   takeaway?: { id: Id } | undefined

@@ -75,6 +75,7 @@ export function checkTopicOpen({ topic }: Situation, topicId: Id): RefusalCode |
 
 export function checkVote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
+  if (situation.me?.votesMoved) return 'votes-moved'
 
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed

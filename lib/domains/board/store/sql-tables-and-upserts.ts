@@ -56,6 +56,7 @@ export const participantTable: SqlTable<Participant> = {
     moderates: 'boolean',
     attended: 'boolean',
     attendedEarly: 'boolean',
+    votesMoved: 'boolean',
     listed: 'boolean',
     done: 'boolean',
     handAt: 'timestamptz',

@@ -220,6 +220,7 @@ const me = z.strictObject({
   moderator: z.boolean(),
   removed: z.boolean(),
   votes: z.array(id).describe('A topic id for each of their votes, in order of `position`.'),
+  votesMoved: flag.describe('This guest’s votes moved to the person who confirmed their RSVP. They get no new ones.'),
   votesLeft: count.describe('Votes on discussed topics can be used again.'),
   released: z
     .array(z.strictObject({ topicId: id, intoId: id, votes: count }))

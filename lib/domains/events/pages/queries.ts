@@ -144,6 +144,8 @@ export async function getSeriesForRegularSignup(actor: Actor): Promise<RegularSe
 }
 
 export type RsvpLinkView = {
+  /** Until Confirm: the board's guest whose browser sent the form. */
+  guestId?: string
   state: GuestState
   /** The guest's topics that are held back until the RSVP is approved. Null for one that the link must not show. */
   heldTopics: (string | null)[]
@@ -209,6 +211,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
 
   return ok({
     ...requestedDetailsOf(request),
+    ...(request?.guestId && { guestId: request.guestId }),
     ...boardAndEventPathsOf(row, givesSeat ? rsvp : null),
     state: rsvp && person && !awaitsConfirm ? guestState(rsvp, person) : 'unconfirmed',
     heldTopics: await visibleHeldTopicsOf(actor, rsvp, row),

@@ -38,7 +38,7 @@ import {
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &
-  OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
+  OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined; moveVotes?: boolean | undefined }
 
 /** One click on Confirm. It carries the client's IP `address`, since batches run outside the HTTP request. */
 type ConfirmAttempt = LinkContext & {
@@ -110,12 +110,17 @@ async function confirmRsvpBatch(
 
     const { email, person, userAgent } = attempt
     const { session } = finished.value
-    resultsByEmail.set(email, finished.value)
+    resultsByEmail.set(email, { ...finished.value, ...voteMoveOf(attempt) })
     if (session) sessions.push({ id: session.id, personId: person.id, userAgent, bySignIn: false })
   }
   await createSessions(tx, sessions, seats.now)
 
   return ok(locked.map(({ email }) => resultsByEmail.get(email) ?? noSession))
+}
+
+function voteMoveOf({ input, request, person }: SeatedAttempt): Pick<RsvpActionResult, 'voteMove'> {
+  const { eventId, guestId } = request
+  return input.moveVotes && guestId ? { voteMove: { eventId, guestId, personId: person.id } } : {}
 }
 
 async function lockPeople(tx: Tx, attempts: readonly ConfirmAttempt[]): Promise<LockedAttempt[]> {

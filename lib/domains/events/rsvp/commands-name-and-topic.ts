@@ -13,7 +13,12 @@ import { type NameChoiceInput, nameChangesOf, saveNameChoice } from './name-choi
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
 /** `session` is set if confirming signed the visitor in. `outcome` is set if the address already had an RSVP. */
-export type RsvpActionResult = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
+export type RsvpActionResult = {
+  /** What the caller still has to ask of the board. */
+  voteMove?: VoteMove
+  session: { id: string; email: string } | null
+  outcome?: 'plus-one' | 'unchanged'
+}
 
 export type LinkContext = { userAgent: string; topics: GuestTopics }
 
@@ -73,3 +78,6 @@ export async function saveGuestNameAndTopic(
   })
   return proposed.ok ? ok(null) : proposed
 }
+
+/** Asks for the votes of a board's guest to move to the person who confirmed that guest's RSVP. */
+export type VoteMove = { eventId: string; guestId: string; personId: string }

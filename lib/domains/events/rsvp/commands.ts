@@ -88,13 +88,20 @@ export async function checkRsvpRequest(
   })
 }
 
-/** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
-export async function requestRsvp(slug: string, input: RsvpRequestInput): Promise<Result<null>> {
+/**
+ * Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account.
+ * @param guestOnBoard - finds the sender's guest on the event's board
+ */
+export async function requestRsvp(
+  slug: string,
+  input: RsvpRequestInput,
+  guestOnBoard: (eventId: string) => string | null = () => null,
+): Promise<Result<null>> {
   const request = await checkRsvpRequest(slug, input)
   if (!request.ok) return request
 
   return transaction(async (tx) => {
-    const requestId = await createRsvpRequest(tx, request.value)
+    const requestId = await createRsvpRequest(tx, { ...request.value, guestId: guestOnBoard(request.value.eventId) })
     await enqueueMail(tx, { kind: 'rsvp-request', to: input.email, payload: { requestId }, limit: 'request' })
 
     return ok(null)

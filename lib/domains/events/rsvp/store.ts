@@ -48,6 +48,7 @@ export async function createRsvpRequest(
   tx: Tx,
   request: Pick<RsvpRequest, 'eventId' | 'email' | 'name' | 'topic' | 'mode' | 'plusOnes' | 'subscribe'> & {
     answers?: Answer[]
+    guestId?: string | null
   },
 ): Promise<string> {
   const id = newId()
@@ -66,7 +67,7 @@ export async function markRsvpRequestsConfirmed(
 ): Promise<void> {
   const [requestIds, rsvpIds] = [confirmed.map((one) => one.requestId), confirmed.map((one) => one.rsvpId)]
   await tx.$executeRaw`
-    UPDATE "RsvpRequest" r SET "confirmedAt" = ${now}, "rsvpId" = c.rsvp
+    UPDATE "RsvpRequest" r SET "confirmedAt" = ${now}, "rsvpId" = c.rsvp, "guestId" = NULL
     FROM unnest(${requestIds}::uuid[], ${rsvpIds}::uuid[]) AS c(request, rsvp) WHERE r."id" = c.request`
 }
 

@@ -1,4 +1,5 @@
 import { screenEmailRequest } from '#app/doubtful-forms'
+import { guestIdFromCookie } from '#domains/board/context/guest-cookie'
 import { askForSeat } from '#domains/events/pages/api'
 import { checkRsvpRequest, requestRsvp } from '#domains/events/rsvp/commands'
 import { checkFormAddress } from '#domains/people/person/membership'
@@ -20,14 +21,16 @@ export const POST = handleForm(
     keepsDraftOnSuccess: true,
     back: ({ slug }) => paths.event(slug),
   },
-  async ({ actor, params, body, address }) => {
+  async ({ actor, params, body, address, request }) => {
     const allowed = await checkFormAddress(actor, body.email)
     if (!allowed.ok) return allowed
 
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
 
-    const done = await requestRsvp(params.slug, body)
+    // A member sends this form for someone else, who didn't vote in this browser.
+    const cookies = actor.kind === 'member' ? null : request.headers.get('cookie')
+    const done = await requestRsvp(params.slug, body, (eventId) => guestIdFromCookie(cookies, eventId))
     if (!done.ok) return done
 
     // Members use this form only to RSVP for someone else, so they get a differently worded confirmation.
