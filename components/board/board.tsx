@@ -38,6 +38,11 @@ const useClosedSummaryModule = createLazyModuleHook(
   ({ view }) => view.phase === 'closed',
 )
 
+const useRestingModule = createLazyModuleHook(
+  () => import('#components/board/closing/resting-board.tsx'),
+  ({ rests }) => rests,
+)
+
 /** Loads the closed board ahead, so that someone who is typing an answer when it closes loses no keys. */
 function usePreloadClosedSummary(): void {
   const isAsking = useBoard(hasDiscussedTopic)
@@ -106,9 +111,10 @@ export function Board({
   )
 }
 
-type Layout = 'choosing' | 'discussion' | 'closed'
+type Layout = 'choosing' | 'discussion' | 'closed' | 'resting'
 
-function layoutOf({ view }: BoardState): Layout {
+function layoutOf({ view, rests }: BoardState): Layout {
+  if (rests) return 'resting'
   if (view.phase === 'closed') return 'closed'
   return view.phase === 'discussing' && !view.cancelled ? 'discussion' : 'choosing'
 }
@@ -119,6 +125,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
   const layout = useBoard(layoutOf)
   const cancelled = useBoard(({ view }) => view.cancelled)
   const closing = useClosedSummaryModule()
+  const resting = useRestingModule()
   const meeting = useMeetingModule()
   const board = useRef<HTMLDivElement>(null)
   useFocusRecovery(board, contentId)
@@ -128,6 +135,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
     choosing: { bar: <ChoosingBar />, body: <ChoosingLayout idea={idea} actions={actions} /> },
     discussion: meeting && { bar: <meeting.DiscussionBar />, body: <meeting.DiscussionLayout /> },
     closed: closing && { bar: <closing.ClosedBar />, body: <closing.ClosedSummary>{afterward}</closing.ClosedSummary> },
+    resting: resting && { bar: <resting.RestingBar />, body: <resting.RestingBoard /> },
   }[layout] ?? { bar: <BarMiddle />, body: null }
 
   return (

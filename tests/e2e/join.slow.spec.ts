@@ -310,6 +310,16 @@ test.describe('on a phone, before the event', () => {
     await expect(page.getByRole('button', { name: 'I have a seat' })).toBeInViewport()
     await expect(page.getByRole('button', { name: 'Vote for Clock skew' })).toBeDisabled()
     await expect(page.locator('.topic')).toContainText('Your topic')
+
+    // The evening was on paper, so no one has closed the board.
+    await move(event.id, -3 * 24 * 60)
+    await page.reload()
+    await expect(page.getByText('This event is over. You can still read the board.')).toBeInViewport()
+    await expect(bottomBar(page).getByRole('link', { name: 'Next event' })).toBeInViewport()
+    await expect(page.getByRole('button', { name: /^(Propose|Vote for)/ })).toHaveCount(0)
+    expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+    await page.getByRole('button', { name: 'More for Clock skew' }).click()
+    await expect(page.getByRole('button', { name: 'Withdraw Clock skew' })).toBeVisible()
   })
 
   test('a member who lacks the board’s code is asked for it, and isn’t told that they are signed out', async ({

@@ -322,6 +322,10 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     inOrder(time.startWorker, organizer.publish, messages.writeOnSmallPlan, changeDefaults),
     hastyMeeting,
     inOrder(time.startWorker, organizer.publish, oneVoter.moveVotes, board.vote),
+    inOrder(
+      time.meetingStarts,
+      atLatest(inOrder(board.propose, leftOpen.holdOnPaper, board.vote, board.strangerJoins)),
+    ),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

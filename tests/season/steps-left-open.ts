@@ -37,3 +37,12 @@ export const closeForNotes = userStep(
   {},
   async ({ user, event }) => (event.board?.stage === 'running' ? closeBoardForNotes(actorOf(user), event.id) : null),
 )
+
+/** The oracle `offered` then checks that the board rests. */
+export const holdOnPaper = userStep(
+  'EVENT is held on paper, and a day passes',
+  ['stranger'],
+  {},
+  async ({ world, event }) =>
+    hasStarted(event) ? ok(await waitUntil(world, Math.max(world.time, +event.endsAt) + 26 * hour)) : null,
+)

@@ -19,7 +19,7 @@ import { useRecentUndoableAct } from './use-recent-undoable-act.ts'
 
 const useActingModeratorModule = createLazyModuleHook(
   () => import('./acting-moderator-notice.tsx'),
-  ({ view, away }) => view.stage !== 'closed' && (away || view.deputyId !== null),
+  ({ view, away, rests }) => !rests && view.stage !== 'closed' && (away || view.deputyId !== null),
 )
 
 /** With more participants than this, the board suggests splitting the room. */

@@ -11,12 +11,10 @@ import { mayReopen } from '#components/board/seat/people.ts'
 import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { useTypedIds } from '#components/board/takeaway/answers-context.tsx'
-import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
-import { TopicList, useTopicIds } from '#components/board/topics/list.tsx'
+import { useTopicIds } from '#components/board/topics/list.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
-import type { Id } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
@@ -25,6 +23,7 @@ import { ClosingRound } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
 import { TimeSpent } from './time-spent.tsx'
+import { TopicGroup } from './topic-group.tsx'
 
 /** `isEarly`: the board was closed before its event, or the event was moved. */
 function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
@@ -79,17 +78,6 @@ function AllTopicsAndNotes(): ReactNode {
       <TopicGroup ids={discussedIds} title={t('Discussed')} />
       <TopicGroup ids={[...openIds, ...parkedIds]} title={t('Not reached')} />
     </details>
-  )
-}
-
-function TopicGroup({ ids, title }: { ids: readonly Id[]; title: string }): ReactNode {
-  if (ids.length === 0) return null
-
-  return (
-    <section aria-label={title}>
-      <h2 className="eyebrow mt-3 mb-2">{title}</h2>
-      <TopicList ids={ids} size="queue" Notes={CollapsibleTopicNotes} />
-    </section>
   )
 }
 

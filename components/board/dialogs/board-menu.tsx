@@ -23,7 +23,7 @@ import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
-import { isModerator, isOnBoard, mayTakeOver } from '#components/board/seat/people.ts'
+import { isModerator, isOnBoard, mayTakeOver, takesChanges } from '#components/board/seat/people.ts'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { votingHasEnded } from '#domains/board/model/state'
@@ -32,7 +32,7 @@ import { t } from '#lib/translation/t'
 
 /** Everything that isn't needed in every meeting. */
 export function BoardMenu(): ReactNode {
-  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const isOpen = useBoard(takesChanges)
   const moderator = useBoard((state) => isModerator(state) && !state.view.cancelled)
   const hasLog = useBoard(({ view }) => view.acts.length > 0)
   return (

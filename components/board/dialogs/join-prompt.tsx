@@ -10,7 +10,7 @@ import { SignInSheet } from '#components/board/seat/sign-in-sheet.tsx'
 /** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
 export function JoinPrompt({ close }: { close: () => void }): ReactNode {
   const { boardId } = useBoardLive()
-  const isSettled = useBoard(({ me, view }) => me !== null || view.stage === 'closed')
+  const isSettled = useBoard(({ me, view, rests }) => me !== null || rests || view.stage === 'closed')
   // A sign-in on another page brings the title back. It would not bring "Post anonymously".
   const idea = useBoard(({ joinFor }) => (joinFor?.type === 'propose' && !joinFor.anonymous ? joinFor.title : ''))
   const [isSigningIn, setSigningIn] = useState(() => readSignInProgress(boardId).isOpen === true)

@@ -90,7 +90,7 @@ function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName:
 
 /** Lets a guest correct their name, or who they are. */
 function OwnNameLine(): ReactNode {
-  const name = useBoard(({ me }) => ((me?.guest || me?.hasBoardName) && !me.removed ? me.name : null))
+  const name = useBoard(({ me, rests }) => ((me?.guest || me?.hasBoardName) && !rests && !me.removed ? me.name : null))
   const hasOnlyName = useBoard(hasGivenOnlyName)
   const isSignedIn = useBoard(({ viewer }) => viewer.member !== null)
   const leave = useLeaveBoard('leave', { keepsCall: true })

@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
+import { takesChanges } from '#components/board/seat/people.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
@@ -13,7 +14,7 @@ type Props = { person: PersonView }
 
 /** What a moderator can do with one person. The ⋯ of that person's row unfolds it. */
 export function PersonActions({ person }: Props): ReactNode {
-  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const isOpen = useBoard(takesChanges)
   const mine = useBoard(({ me }) => me?.id === person.id)
   const actions = useRef<HTMLDivElement>(null)
 

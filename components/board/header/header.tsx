@@ -10,7 +10,7 @@ import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
-import { isModerator, mayReopen, peopleHereOf } from '#components/board/seat/people.ts'
+import { isModerator, mayReopen, peopleHereOf, takesChanges } from '#components/board/seat/people.ts'
 import { EventTimeStatus } from '#components/board/stage/event-time-status.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
@@ -32,7 +32,7 @@ import { useStageTitleIsScrolledAway } from './use-stage-title-is-scrolled-away.
 /** Says where we are: the event or its running topic, the phase, the table and who is here. */
 export function BoardHeader(): ReactNode {
   const { title } = useBoardEvent()
-  const isOpen = useBoard(({ view }) => view.stage !== 'closed')
+  const isOpen = useBoard(takesChanges)
   const moderator = useBoard(isModerator)
   const tables = useTableComponents()
   const openDialog = useDialog()

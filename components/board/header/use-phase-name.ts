@@ -11,6 +11,7 @@ export function usePhaseName(): string {
   const { pageTime } = useBoardLive()
   return useBoard((state) => {
     if (state.view.cancelled) return t('Canceled')
+    if (state.rests) return t('Past event')
 
     const isClosingRound = isClosingRoundOpen(state.view, pageTime) && !wasClosedBeforeEvent(state)
     return isClosingRound ? t('Closing round') : phaseNames()[state.view.phase]

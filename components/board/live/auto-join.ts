@@ -95,9 +95,9 @@ export function createBoardAutoJoiner(
    * their anonymous topic.
    */
   async function joinAsWatcher(writing: boolean): Promise<void> {
-    const { view, viewer, joined, meeting } = store.get()
+    const { view, viewer, joined, meeting, rests } = store.get()
     const name = viewer.member?.name
-    if (!name || joined || joining || joinsLeft === 0) return
+    if (!name || rests || joined || joining || joinsLeft === 0) return
 
     const waits = view.stage === 'before' && !viewer.moderator && !isMeetingUnderway(view, meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return

@@ -240,6 +240,7 @@ export function createBoardLive(
         clock.checkDrift((frame as Frames['beat']).now)
         clock.tick()
         store.checkUnderway()
+        store.checkResting()
         break
       case 'bye':
         if ((frame as Frames['bye']).reason === 'signed-out') store.signOut()

@@ -12,6 +12,7 @@ import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id, Meeting } from '#domains/board/model/state'
 import type { BoardSeat } from '#domains/board/queries'
 import { participantLimitsOf } from '#domains/board/rules/limits'
+import { isResting } from '#domains/board/rules/resting'
 import { withOwnAuthorship } from '#domains/board/view/chatham-house'
 import { withOwnSecretTopics } from '#domains/board/view/fill-in-own-secret-topics'
 import {
@@ -94,6 +95,8 @@ export type BoardState = {
   underway: boolean
   /** See `isBeforeMeeting`. */
   beforeMeeting: boolean
+  /** See `restsForViewer`. */
+  rests: boolean
   /** What happened while this page was disconnected. */
   missed: readonly MissedLine[]
   /** For screen readers. `count` increases each time, so that a repeated text is spoken again. */
@@ -165,12 +168,14 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     meeting: first.meeting ?? null,
     underway: isMeetingUnderway(first.view, first.meeting ?? null, now()),
     beforeMeeting: isBeforeMeeting(first.view, first.meeting ?? null, now()),
+    rests: false,
     missed: [],
     news: { kind: 'board', text: '', count: 0 },
     isCupInSight: true,
     joinFor: null,
     added: null,
   }
+  state.rests = restsForViewer(state, now())
 
   /** For each UI element with an error: its refused command, and the error code last predicted for it, if any. */
   const refused = new Map<string, { command: BoardCommand; verdict: string | null }>()
@@ -183,6 +188,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     state = { ...state, ...change }
     state.underway = isMeetingUnderway(state.view, state.meeting, now())
     state.beforeMeeting = isBeforeMeeting(state.view, state.meeting, now())
+    state.rests = restsForViewer(state, now())
 
     hasPendingNotification = batchDepth > 0
     if (!hasPendingNotification) for (const listener of listeners) listener()
@@ -328,6 +334,10 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       if (state.underway !== isMeetingUnderway(state.view, state.meeting, now())) setState({})
       return state.underway
     },
+    /** Notices that the board has begun to rest, which no message of the stream says. */
+    checkResting(): void {
+      if (state.rests !== restsForViewer(state, now())) setState({})
+    },
 
     setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
     setHere: (here: readonly Id[], onCall: readonly Id[] = [], absent: readonly Id[] = []): void =>
@@ -388,4 +398,12 @@ function defaultViewerStateOf(view: BoardView, viewer: Viewer): Me | null {
     ...(viewer.checkedIn && { tookPart: true }),
     rating: null,
   }
+}
+
+/** Whether the board rests, and the viewer is neither an organizer nor an appointed moderator. */
+function restsForViewer({ view, me, viewer, meeting, index }: BoardState, now: number): boolean {
+  if (!meeting || !isResting(view, meeting, now)) return false
+  if (!me?.moderator) return true
+
+  return view.deputyId === me.id && !viewer.organizer && !index.people.get(me.id)?.moderates
 }

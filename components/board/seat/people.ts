@@ -12,8 +12,8 @@ export function ownParticipantId({ me }: BoardState): Id | null {
   return me && me.id !== '' && !me.removed ? me.id : null
 }
 
-export function isModerator({ me }: BoardState): boolean {
-  return me?.moderator === true
+export function isModerator({ me, rests }: BoardState): boolean {
+  return me?.moderator === true && !rests
 }
 
 /** Whether the viewer has joined, or is a member who joins with their first command. */
@@ -41,13 +41,18 @@ export function needsSeat(state: BoardState): boolean {
   return !hasRsvpNow(state) && !viewer.moderator && !isModerator(state)
 }
 
+/** Whether the board is open, and doesn't rest for this viewer. */
+export function takesChanges({ view, rests }: BoardState): boolean {
+  return view.stage !== 'closed' && !rests
+}
+
 /** Visitors are offered this too: they are asked for their name on the way. */
-export function mayPropose({ view, me }: BoardState): boolean {
-  return view.proposing && !me?.removed
+export function mayPropose({ view, me, rests }: BoardState): boolean {
+  return view.proposing && !rests && !me?.removed
 }
 
 export function mayWriteNotes(state: BoardState): boolean {
-  return isOnBoard(state) && state.view.stage !== 'closed' && !state.view.notesWithheld
+  return isOnBoard(state) && takesChanges(state) && !state.view.notesWithheld
 }
 
 /** An acting moderator can undo their close, but not reopen the board later. */
@@ -69,8 +74,8 @@ export function votingProgressOf({ view, present, inRoom }: Pick<BoardState, 'vi
 }
 
 /** Without a moderator, members with a seat may take over after one minute, and everyone after three. */
-export function mayTakeOver({ view, me, viewer, away, longAway }: BoardState): boolean {
-  if (!away || view.stage === 'closed' || !me || me.removed || me.moderator) return false
+export function mayTakeOver({ view, me, viewer, away, longAway, rests }: BoardState): boolean {
+  if (!away || rests || view.stage === 'closed' || !me || me.removed || me.moderator) return false
 
   return longAway || (!me.guest && viewer.going)
 }

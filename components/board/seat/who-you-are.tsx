@@ -128,8 +128,8 @@ function SecondDeviceHint(): ReactNode {
   )
 }
 
-function secondDeviceHintOf({ view, me }: BoardState): string | null {
-  if (view.stage === 'closed' || !me) return null
+function secondDeviceHintOf({ view, me, rests }: BoardState): string | null {
+  if (rests || view.stage === 'closed' || !me) return null
   if (me.votesMoved) return t('Your votes moved to your RSVP.')
 
   return idsWithEqualNames(view.people).has(me.id) ? t('Your name is here twice. Both you?') : null

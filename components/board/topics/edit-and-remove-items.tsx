@@ -18,6 +18,7 @@ export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
   const isOwn = useBoard(({ me }) => me?.topics.includes(topicId) === true) && isUndiscussedTopic(topic)
   const withdraws = useBoard(({ view, me }) => isOwn && !isKeptForNotes(view, topicId, me?.id))
   const moderator = useBoard(isModerator)
+  const rests = useBoard((state) => state.rests)
   if (status === 'discussing' || (!isOwn && !moderator)) return null
 
   const word = withdraws ? t('Withdraw') : t('Remove')
@@ -31,7 +32,7 @@ export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
   }
   return (
     <>
-      {isOwn && !hidden ? (
+      {isOwn && !hidden && !rests ? (
         <DialogItem icon={Pencil} aria-label={t('Edit {title}', { title })} dialog={{ kind: 'edit', topicId }}>
           {t('Edit')}
         </DialogItem>

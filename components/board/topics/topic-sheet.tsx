@@ -93,8 +93,10 @@ function TopicItems({ topic }: { topic: TopicView }): ReactNode {
   const isCurrent = useBoard(({ view }) => view.current?.topicId === topicId)
   const mayStart = useBoard(mayStartTopic) && status === 'open' && !hidden
   const moderator = useBoard(isModerator)
+  const rests = useBoard((state) => state.rests)
   const hide = <HideItem what="topic" target={topic} title={title} />
   if (isClosed) return hide
+  if (rests) return <EditAndRemoveItems topic={topic} />
 
   return (
     <>

@@ -29,7 +29,7 @@ type Props = {
 /** “+ Vote” and “✓ Voted”, or “− 2 +” if several votes per topic are allowed. All are equally wide. */
 export function VoteButton({ topicId, title, isUnavailable }: Props): ReactNode {
   const live = useBoardLive()
-  const mode = useBoard(({ view }) => view.voting && (view.settings.stacking ? 'several' : 'one'))
+  const mode = useBoard(({ view, rests }) => view.voting && !rests && (view.settings.stacking ? 'several' : 'one'))
   const own = useBoard((state) => ownVoteCount(state, topicId))
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const button = useRef<HTMLButtonElement>(null)

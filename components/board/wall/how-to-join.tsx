@@ -24,7 +24,7 @@ export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mod
  */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
-  const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))
+  const shut = useBoard(({ view, rests }) => rests || view.cancelled || (view.locked && !closed))
   const online = useIsOnline()
   if (shut) return null
   const target = table ? `${address}?table=${table}` : address

@@ -60,7 +60,7 @@ export const joinBoard = operation({
   tag: 'boards',
   access: 'board-viewers',
   summary:
-    'Joins the board, as the signed-in member, or as a guest with a name or a personal link, who gets a cookie. Send that cookie with later requests. The board’s `admission` says who can join. During the event, that counts as taking part, unless `watching` is set. Reading the board or its stream doesn’t, so a visible page sends a join, with `again` if it has joined before.',
+    'Joins the board, as the signed-in member, or as a guest with a name or a personal link, who gets a cookie. Send that cookie with later requests. The board’s `admission` says who can join. During the event, that counts as taking part, unless `watching` is set. Reading the board or its stream doesn’t, so a visible page sends a join, with `again` if it has joined before. From a day after the event, an open board answers `event-over` to newcomers, except moderators.',
   params: boardParams,
   body: participantBody,
   examples: [{ id: '0d5f7f3e-52b6-4c57-9a53-6b1f0f4f2a10', name: 'Bo' }],
@@ -97,7 +97,7 @@ export const commandBoard = operation({
   tag: 'boards',
   access: 'participants',
   summary:
-    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer. An acting moderator gets `stays-private` only if the command makes the event less private, so unchanged values can be sent again.',
+    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer. An acting moderator gets `stays-private` only if the command makes the event less private, so unchanged values can be sent again. From a day after the event, an open board answers `event-over` to all but organizers and appointed moderators, whatever its `proposing` and `voting` say. Authors can still withdraw their texts.',
   params: boardParams,
   body: boardCommand,
   examples: [

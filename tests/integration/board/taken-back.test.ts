@@ -44,7 +44,7 @@ it('leaves a topic that was taken back out of the list for pages and emails', as
 })
 
 it('links notes with the placeholder as a heading, unless it stands for a topic that was taken back', async () => {
-  const ana = await aMember('Ana')
+  const ana = await aMember('Ana', 'organizer')
   const [first] = [await notesOn('2026-01-08', `## ${title}`), await notesOn('2026-04-09', `## ${title}`)]
   await aTopic(ana.claim, first.id, 'Tea')
   const boardId = await aBoard()

@@ -71,6 +71,11 @@ function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
 export async function* offered({ world, readings, actor, everything }: Evidence): AsyncIterable<Breach> {
   for (const { user, event, page } of boardsIn(readings)) {
     if (event.status !== 'published' || user.account?.blocked || !(everything || user === actor)) continue
+    if (restsFor(user, event)) {
+      yield* refusedAtRest(user, event)
+      continue
+    }
+
     const orders = Object.entries(offers).flatMap(([what, offer]) => {
       const order = offer({ world, user, event, page })
       return order ? [{ what, order }] : []
@@ -88,6 +93,15 @@ export async function* offered({ world, readings, actor, everything }: Evidence)
           `${user.label}, ${labelOf(event)}: ${answer.failure.message}`,
         )
   }
+}
+
+function restsFor(user: User, event: StoredEvent): boolean {
+  return !isClosed(event) && !isAppointed(event, user) && Date.now() >= Math.max(+event.endsAt, +event.overAt) + day
+}
+
+async function* refusedAtRest(user: User, event: StoredEvent): AsyncIterable<Breach> {
+  const answers = await tryOut(user, event, [{ type: 'propose', title: 'Tea' }, { type: 'take-over' }])
+  if (answers.some(({ ok }) => ok)) yield new Breach('Offered: a past board rests', `${user.label}, ${labelOf(event)}`)
 }
 
 /** Opens the board and sends commands as the board's queue does, but rolls them back. */

@@ -45,6 +45,7 @@ export const refusalMessages = perLanguage(
       'not-the-last-act': ['conflict', t('Something else has happened since. You can only undo the last change.')],
       'changed-since': ['conflict', t('The board has changed since, so you can’t undo this anymore.')],
       'board-closed': ['conflict', t('This board is closed. You can’t change it anymore.')],
+      'event-over': ['conflict', t('This event is over. You can still read the board.')],
       'id-taken': ['conflict', t('Someone else already uses this ID. Reload the page and try again.')],
       'not-a-guest': ['conflict', t('This guest has already joined as another member.')],
 

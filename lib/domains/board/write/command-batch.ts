@@ -18,6 +18,7 @@ import {
 import type { Sources } from '#domains/board/rules/carry-over'
 import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#domains/board/rules/meeting-time'
 import { isPrivate, moderatesThisBoard, tookPart } from '#domains/board/rules/policy'
+import { isResting, withdrawsText } from '#domains/board/rules/resting'
 import { isAllowedAnytime } from '#domains/board/rules/rules'
 import type { Identity } from '#domains/board/store/identities'
 import type { AcceptedCommand, Answer, StoredBoard } from '#domains/board/store/read'
@@ -136,13 +137,14 @@ export class CommandBatch {
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
     if (!isMember && !me) return refuseNotJoined(claim)
 
-    const before = this.#board
-    const moderator = who?.moderator === true || moderatesThisBoard(this.#board, me, seatBrowser)
+    const rests = this.#restsFor(who)
+    if (rests && !withdrawsText(command)) return refuse('event-over')
 
-    const addsTopic = command.type === 'propose' || command.type === 'carry-in'
-    if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
-    const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
-    if (!moderator && this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
+    const before = this.#board
+    const moderator = who?.moderator === true || (!rests && moderatesThisBoard(this.#board, me, seatBrowser))
+
+    const refused = moderator ? null : this.#refuseIfUnapprovedOrAbsent(command, who, me)
+    if (refused) return refused
 
     const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
@@ -164,6 +166,22 @@ export class CommandBatch {
     const moderation = done.ok && isMember && moderator ? moderationAuditEntryOf(command, before, me?.id ?? null) : null
     if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
+  }
+
+  #refuseIfUnapprovedOrAbsent(command: BoardCommand, who: Identity | null, me?: Participant): Result<never> | null {
+    const addsTopic = command.type === 'propose' || command.type === 'carry-in'
+    if (addsTopic && who?.unapproved) return refuse('not-approved')
+
+    const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
+    return this.#requiresAttendance(command) && !tookPart(attendee) ? refuse('did-not-take-part') : null
+  }
+
+  /** Someone who was made a moderator of this board counts as appointed. An acting moderator doesn't. */
+  #restsFor(who: Identity | null): boolean {
+    if (!isResting(this.#board, this.#meeting, this.#now)) return false
+    if (!who || who.seat) return true
+
+    return !who.moderator && !this.#participant(who)?.moderates
   }
 
   /**
@@ -205,6 +223,7 @@ export class CommandBatch {
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     if (here) return this.#joinAgain(here, request, who)
     if (request.again) return refuseNotJoined(claim)
+    if (this.#restsFor(who)) return refuse('event-over')
 
     const { name, code, watching } = request
     const listed = this.#isListedBy(request, who)
