@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#domains/board/model/state'
+import { isAuthorShown } from '#domains/board/model/state'
 import { totalVotesCastBy } from '#domains/board/rules/votes'
 import { playOnce } from '#tests/unit/board/always'
 import { historyOf, type Step } from '#tests/unit/board/histories'
@@ -36,10 +37,19 @@ describe('in any history', () => {
     always((steps) => {
       // A guest may have voted for a topic that turns out to be their own.
       if (steps.some(({ events }) => events?.some(({ type }) => type === 'guest-merged'))) return
-      for (const { after } of steps) {
+
+      // A merge keeps the vote of an author who isn't shown yet, whom a drop in the count would reveal.
+      const keptByMerge = new Set<string>()
+      for (const { after, events } of steps) {
         if (after.settings.selfVotes) continue
-        for (const { id, authorId, anonymous, status } of after.topics.values())
-          if (status !== 'removed' && !anonymous) expect(after.ballots.get(authorId)?.has(id)).not.toBe(true)
+
+        const isMerge = events?.some(({ type }) => type === 'topics-merged')
+        for (const topic of after.topics.values()) {
+          if (topic.status === 'removed' || topic.anonymous || !after.ballots.get(topic.authorId)?.has(topic.id))
+            continue
+          if (isMerge && !isAuthorShown(after, topic)) keptByMerge.add(topic.id)
+          expect(keptByMerge).toContain(topic.id)
+        }
       }
     })
   })
