@@ -214,7 +214,9 @@ BEGIN
   FOR phrase IN SELECT jsonb_array_elements(phrases) LOOP
     part := trim(regexp_replace(phrase ->> 'text', '\s+', ' ', 'g'));
     FOR visible IN SELECT trim(regexp_replace(jsonb_array_elements_text(phrase -> 'sparedIn'), '\s+', ' ', 'g')) LOOP
-      said := replace(said, visible, replace(visible, part, placeholder));
+      -- Where `visible` stands as whole words, a placeholder keeps `part` from being removed.
+      said := regexp_replace(said, '(?<!\w)' || regexp_replace(visible, '[][\\^$.|?*+(){}]', '\\\&', 'g') || '(?!\w)',
+        replace(replace(visible, part, placeholder), '\', '\\'), 'g');
     END LOOP;
     said := replace(said, CASE WHEN length(part) < 12 THEN ' ' || part || ' ' ELSE part END, ' ');
     said := replace(said, placeholder, part);

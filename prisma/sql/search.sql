@@ -225,19 +225,24 @@ CREATE TRIGGER search_rows AFTER INSERT OR UPDATE OR DELETE ON "SiteText" FOR EA
 
 -- Reindexes notes after a moderator has hidden or restored something on their board, or a discussed topic has changed.
 CREATE FUNCTION search_notes_again() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
+DECLARE board uuid := coalesce(NEW."boardId", OLD."boardId");
 BEGIN
-  IF notes_day(OLD."boardId") IS NOT NULL THEN
+  IF notes_day(board) IS NOT NULL THEN
     PERFORM mentions_lock();
-    PERFORM search_keep(search_item(topic)) FROM "NotesTopic" topic WHERE "eventId" = OLD."boardId";
+    PERFORM search_keep(search_item(topic)) FROM "NotesTopic" topic WHERE "eventId" = board;
     PERFORM search_keep(search_item(resource)) FROM "Resource" resource
-      WHERE "id" IN (SELECT "resourceId" FROM "Mention" WHERE "eventId" = OLD."boardId");
+      WHERE "id" IN (SELECT "resourceId" FROM "Mention" WHERE "eventId" = board);
   END IF;
-  PERFORM search_keep(search_item(notes)) FROM "Notes" notes WHERE "eventId" = OLD."boardId";
+  PERFORM search_keep(search_item(notes)) FROM "Notes" notes WHERE "eventId" = board;
   RETURN NULL;
 END $$;
 CREATE TRIGGER search_hidden AFTER UPDATE ON "Topic" FOR EACH ROW WHEN (OLD."hidden" <> NEW."hidden") EXECUTE FUNCTION search_notes_again();
 CREATE TRIGGER search_hidden AFTER UPDATE ON "Line" FOR EACH ROW WHEN (OLD."hidden" <> NEW."hidden") EXECUTE FUNCTION search_notes_again();
--- A title or note that changes or goes may have spared a hidden text.
+-- A title or note that comes, changes or goes may spare a hidden text, or stop doing so.
+CREATE TRIGGER search_spared_new AFTER INSERT ON "Topic" FOR EACH ROW
+  WHEN (CASE WHEN notes_day(NEW."boardId") IS NOT NULL THEN search_hidden(NEW."boardId") <> '{}' END) EXECUTE FUNCTION search_notes_again();
+CREATE TRIGGER search_spared_new AFTER INSERT ON "Line" FOR EACH ROW
+  WHEN (CASE WHEN notes_day(NEW."boardId") IS NOT NULL THEN search_hidden(NEW."boardId") <> '{}' END) EXECUTE FUNCTION search_notes_again();
 CREATE TRIGGER search_spared AFTER UPDATE ON "Topic" FOR EACH ROW
   WHEN ((OLD."title", OLD."takenBack", OLD."status" = 'removed') <> (NEW."title", NEW."takenBack", NEW."status" = 'removed')
     AND search_hidden(OLD."boardId") <> '{}') EXECUTE FUNCTION search_notes_again();

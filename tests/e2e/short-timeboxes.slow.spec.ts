@@ -98,7 +98,8 @@ test('an event with timeboxes of seconds, from its creation to a topic on the ne
   await organizer.getByRole('button', { name: 'Pause' }).click()
   await expect(stage.getByText('paused').first()).toBeVisible()
   await organizer.getByRole('button', { name: 'Finish topic' }).click()
-  await expect(watcher.getByText('We’ve covered everything.')).toBeVisible()
+  // It had only just started, so it is parked.
+  await expect(watcher.getByText('No topics are left.')).toBeVisible()
 
   await visitor.getByRole('button', { name: 'Propose', exact: true }).first().click()
   await visitor.getByRole('dialog').getByLabel('What should we talk about?').fill('For another hour')

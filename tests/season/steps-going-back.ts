@@ -1,5 +1,8 @@
 import type { BoardPage } from '#domains/board/queries'
+import { db } from '#lib/db/client'
+import type { Result } from '#lib/result'
 import { send } from '#tests/season/boards'
+import { Breach } from '#tests/season/breach'
 import { hasStarted } from '#tests/season/meetings'
 import { type UserScene, userStep } from '#tests/season/step'
 import { proposeTopic, write } from '#tests/season/steps-board'
@@ -27,6 +30,17 @@ function pressNextTopic(scene: UserScene) {
   })
 }
 
+/** Presses a button just after a topic has started, and checks where that topic goes. */
+async function expectTopicToBecome(wanted: string, { event }: UserScene, press: () => Promise<Result<unknown>>) {
+  const running = await db().topic.findFirst({ where: { boardId: event.id, status: 'discussing' } })
+  const pressed = await press()
+  if (!pressed.ok || !running) return pressed
+
+  const { status } = await db().topic.findFirstOrThrow({ where: { boardId: event.id, id: running.id } })
+  if (status !== wanted) throw new Breach('Topics: an untouched one doesn’t count as discussed', `it is ${status}`)
+  return pressed
+}
+
 export const startTooEarly = userStep(
   'PERSON starts a topic of EVENT, and goes back at once',
   ['organizer'],
@@ -36,7 +50,9 @@ export const startTooEarly = userStep(
 
     for (let count = 0; count < 3; count++) await proposeTopic(scene, false)
     await startDiscussion(scene)
-    return send(scene, () => ({ type: 'set-phase', phase: 'voting', keepUntouched }))
+    return expectTopicToBecome('open', scene, () =>
+      send(scene, () => ({ type: 'set-phase', phase: 'voting', keepUntouched })),
+    )
   },
 )
 
@@ -54,7 +70,7 @@ export const skipTopic = userStep(
       return { type: 'add-line', topicId: current.topicId, kind: 'note', text: word.text }
     })
     await pressNextTopic(scene)
-    return pressNextTopic(scene)
+    return expectTopicToBecome('parked', scene, () => pressNextTopic(scene))
   },
 )
 
@@ -87,6 +103,8 @@ export const closeTooEarly = userStep(
       const topic = page.topics.toSorted((a, b) => a.position - b.position).at(-1)
       return page.current && topic && { type: 'next-topic', timeboxId: page.current.timebox.id, topicId: topic.id }
     })
-    return send(scene, ({ current }) => current && { type: 'set-phase', phase: 'closed', keepUntouched })
+    return expectTopicToBecome('parked', scene, () =>
+      send(scene, ({ current }) => current && { type: 'set-phase', phase: 'closed', keepUntouched }),
+    )
   },
 )

@@ -30,7 +30,10 @@ const withPublicNotes = (board: Board): Board => ({ ...board, settings: { ...boa
 
 /** Practice topics take only seconds, and the notes of simulated people don't make the discussion real. */
 function withoutParking(command: BoardCommand): BoardCommand {
-  const mayPark = command.type === 'next-topic' || (command.type === 'set-phase' && command.phase === 'closed')
+  const mayPark =
+    command.type === 'next-topic' ||
+    command.type === 'finish-topic' ||
+    (command.type === 'set-phase' && command.phase === 'closed')
   return mayPark ? { ...command, keepUntouched: false } : command
 }
 

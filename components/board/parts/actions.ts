@@ -55,7 +55,7 @@ function goToNextTopic(current: Current, state: BoardState): CommandDraft {
   const topic = nextTopicOf(state)
   return topic
     ? { type: 'next-topic', timeboxId: current.timebox.id, topicId: topic.id, keepUntouched: true }
-    : finish(current)
+    : { type: 'finish-topic', timeboxId: current.timebox.id, keepUntouched: true }
 }
 
 function stopCountdown({ timebox }: Current, state: BoardState): CommandDraft | null {

@@ -75,7 +75,8 @@ function StageSticky({ topic }: { topic: TopicView }): ReactNode {
 
 function noTopicLeftTextsOf(state: BoardState): { title: string; hint: string } {
   const hint = t('Still time? Propose another topic.')
-  if (state.view.topics.some(({ status }) => status === 'discussing')) return { title: t('No topics are left.'), hint }
+  if (state.view.topics.some(({ status }) => status === 'discussing' || status === 'parked'))
+    return { title: t('No topics are left.'), hint }
   if (hasDiscussedTopic(state)) return { title: t('We’ve covered everything.'), hint }
 
   return { title: t('No topics yet.'), hint: t('Propose one to get started.') }

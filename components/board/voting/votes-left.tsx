@@ -10,10 +10,12 @@ import { shownVotesLeftOf } from './possible-votes.ts'
 
 /** The viewer's remaining votes, while voting is open. Votes for which there is no topic are left out. */
 export function VotesLeft(): ReactNode {
-  const isShown = useBoard((state) => state.view.voting && isOnBoard(state) && !state.me?.votesMoved)
+  const isShown = useBoard((state) => state.view.voting && isOnBoard(state))
+  const haveMoved = useBoard(({ me }) => me?.votesMoved)
   const cast = useBoard(({ view, me }) => view.settings.votesEach - (me?.votesLeft ?? 0))
   const left = useBoard(shownVotesLeftOf)
   const total = cast + left
+  if (isShown && haveMoved) return <p className="votes-left">{votesLeftText(0)}</p>
   if (!isShown || total === 0) return null
 
   return (

@@ -115,11 +115,13 @@ function NextTopicOnWall({ children }: { children?: ReactNode }): ReactNode {
   const from = useBoard(({ view }) =>
     next?.elsewhere ? t('From {tableName}', { tableName: tableLabelOf(view, next.elsewhere) }) : null,
   )
-  const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
+  const hasUnfinished = useBoard(({ view }) =>
+    view.topics.some(({ status }) => status === 'discussing' || status === 'parked'),
+  )
   return (
     <>
       {next ? <ColumnHeading title={t('Up next')} /> : <span />}
-      <WallTitle title={next?.title ?? (othersTalk ? t('No topics are left.') : t('We’ve covered everything.'))} />
+      <WallTitle title={next?.title ?? (hasUnfinished ? t('No topics are left.') : t('We’ve covered everything.'))} />
       {children}
       <p className="wall-word">{from ?? (next?.introduced ? t('Someone will introduce it.') : null)}</p>
     </>

@@ -5,11 +5,14 @@ export type DefaultsChange = { before: BoardDefaults; after: BoardDefaults }
 
 const isSame = (one: unknown, other: unknown) => String(one) === String(other)
 
+export function differ(one: BoardDefaults, other: BoardDefaults): boolean {
+  return Object.values(mapBoardSettings((_, name) => isSame(one[name], other[name]))).includes(false)
+}
+
 /** A board takes each new default where it still has the old one, but never gets less private. Null if nothing changes. */
 export function settingsAfterNewDefaults(own: BoardDefaults, { before, after }: DefaultsChange): BoardDefaults | null {
   const followed = mapBoardSettings((_, name) => (isSame(own[name], before[name]) ? after : own)[name]) as BoardDefaults
   const settings = { ...followed, ...stricterPrivacyOf(own, followed) }
 
-  const changes = mapBoardSettings((_, name) => !isSame(settings[name], own[name]))
-  return Object.values(changes).includes(true) ? settings : null
+  return differ(settings, own) ? settings : null
 }

@@ -1,12 +1,14 @@
 import type { Tx } from '#lib/db/client'
 import { notify } from '#lib/realtime/notify-and-listen'
-import { type DefaultsChange, settingsAfterNewDefaults } from './rules-follow-defaults.ts'
+import { type DefaultsChange, differ, settingsAfterNewDefaults } from './rules-follow-defaults.ts'
 
 /**
  * Lets upcoming boards without participants follow new defaults. A mere visit creates a board, and must not fix its
  * settings. The caller must hold the site's lock.
  */
 export async function applyDefaultsToUnusedBoards(tx: Tx, change: DefaultsChange): Promise<void> {
+  if (!differ(change.before, change.after)) return
+
   const boards = await tx.board.findMany({
     where: { id: { in: await lockUpcomingBoards(tx) }, stage: 'before', participants: { none: {} } },
     include: { event: { select: { chathamHouse: true, notesHidden: true } } },

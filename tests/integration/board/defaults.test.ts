@@ -44,7 +44,7 @@ it('creates a board with the built-in defaults, which allow voting before the me
   expect(board).toMatchObject({ proposing: true, voting: true })
 })
 
-it("keeps a board's settings when the community's defaults change, and the other way round", async () => {
+it("stores a board's settings apart from the community's defaults", async () => {
   await say(ours)
   const before = await aBoard()
   await say(defaultBoard)

@@ -169,7 +169,7 @@ it('ends the acting moderator’s role when the event is postponed', async () =>
 
 it.each(['the end', 'publishing'])('shows no notes to someone who joins an open board after %s', async (after) => {
   const { id, startIn, reads } = await aPrivateMeeting()
-  await startIn(after === 'the end' ? -10 * day : -10 * 60_000)
+  await startIn(after === 'the end' ? -day / 2 : -10 * 60_000)
   const tree = { type: 'root', children: [] }
   if (after === 'publishing')
     await db().notes.create({ data: { eventId: id, markdown: 'Reviewed.', tree, status: 'published' } })

@@ -68,13 +68,17 @@ const linkIn = (text: string | undefined, part: string) => ({
 })
 
 async function saveSeatAsNewcomer(email: string, slug: string) {
-  const asked = await expectMailAtOnce(email, () => postFormAsPerson(rsvp, { name: 'Ana', email }, { params: { slug } }))
+  const asked = await expectMailAtOnce(email, () =>
+    postFormAsPerson(rsvp, { name: 'Ana', email }, { params: { slug } }),
+  )
   await expectMailAtOnce(email, () => postForm(confirmRsvp, { action: 'confirm' }, linkIn(asked, 'rsvp')))
 }
 
 async function saveSeatAsInvitee(email: string) {
   const [invitation] = await mailsTo(email)
-  await expectMailAtOnce(email, () => postForm(answerInvitation, { name: 'Bo' }, linkIn(invitation?.text, 'invitation')))
+  await expectMailAtOnce(email, () =>
+    postForm(answerInvitation, { name: 'Bo' }, linkIn(invitation?.text, 'invitation')),
+  )
 }
 
 async function sendTenJunkForms(slug: string) {

@@ -4,11 +4,12 @@ import { outcomeBlocks } from '#domains/notes/emails/mail-blocks'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { readHiddenWords } from '#domains/notes/topics/store-read'
 import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { accepted, aTopic, run } from '#tests/integration/support/board'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 
-const decision = 'We test restores monthly'
+const decision = 'We test restores (monthly) in C++ too'
 
 /** Publishes notes for a board with the topic “Releases”, its decision, and a hidden topic. */
 async function publishWithHidden(title: string, ...moreDecisions: string[]) {
@@ -61,5 +62,33 @@ it.each([
   const read = await publishWithHidden('test')
   await change()
 
-  expect(await read()).toEqual({ searched: 'We restores monthly', emailed: [], warned: ['test'] })
+  expect(await read()).toEqual({ searched: 'We restores (monthly) in C++ too', emailed: [], warned: ['test'] })
+})
+
+it('spares it again once the note is added after publishing', async () => {
+  const read = await publishWithHidden('test')
+  const data = await db().line.findMany()
+  await db().line.deleteMany()
+  await db().line.createMany({ data })
+
+  expect(await read()).toEqual({ searched: decision, emailed, warned: [] })
+})
+
+it('doesn’t spare it where the note is only the start of other words', async () => {
+  const read = await publishWithHidden('test', `${decision}ls`)
+
+  expect(await read()).toEqual({
+    searched: `${decision} We restores (monthly) in C++ tools`,
+    emailed,
+    warned: ['test'],
+  })
+})
+
+it('spares neither a hidden name nor a text that was taken back', async () => {
+  const read = await publishWithHidden('Cheap watches')
+  const { boardId } = await db().line.findFirstOrThrow()
+  await db().participant.create({ data: { boardId, id: newId(), name: 'Monthly', hidden: true, joinedAt: new Date() } })
+  await db().notes.updateMany({ data: { takenBack: ['We test restores'] } })
+
+  expect((await read()).warned).toEqual(['Monthly', 'We test restores'])
 })

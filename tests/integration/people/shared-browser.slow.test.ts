@@ -237,7 +237,7 @@ it.each(['closed', 'left open'])('merges the guest of a board that was %s only a
   const isClosed = board === 'closed'
   if (isClosed)
     accepted(await run(as(await aMember('Mo', 'organizer')), boardId, { type: 'set-phase', phase: 'closed' }))
-  else await db().event.update({ where: { id: boardId }, data: timesIn(-72) })
+  else await db().event.update({ where: { id: boardId }, data: timesIn(-0.5) })
   const download = async () => JSON.stringify(valued(await getOwnData(ben.member)))
 
   keep(await sessionCookie(ben.member.sessionId))

@@ -436,7 +436,7 @@ export class CommandBatch {
 
   /** Each join gets a distinct timestamp, so that sorting by `joinedAt` gives the order of joining. */
   #timestampFor(command: BoardCommand | SystemCommand): Instant {
-    const joins = command.type === 'join' || command.type === 'admit-seat'
+    const joins = ['join', 'admit-seat', 'move-votes'].includes(command.type)
     return joins ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
   }
 }

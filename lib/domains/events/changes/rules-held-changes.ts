@@ -9,6 +9,6 @@ export function combineInviteeNews(held: InviteeNews | undefined, next: InviteeN
   const lastHeardOfCancellation = held.news === 'restored'
   if (next.news === 'cancelled') return lastHeardOfCancellation ? null : { ...held, news: 'cancelled' }
 
-  // If the event is as it was by then, the email about a change is dropped.
+  // If the event is as it was by then, the template in mail-to-invitees.ts drops the email.
   return { ...held, news: lastHeardOfCancellation ? 'restored' : 'changed' }
 }
