@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { UndoButton } from '#components/board/bar/undo-button.tsx'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { offersUndo } from '#components/board/parts/actions.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
@@ -44,7 +45,9 @@ export function ModeratorLog(): ReactNode {
                 {text}
                 {act.undone ? <span className="fact text-muted"> · {undoneByText(act, names, meId)}</span> : null}
               </span>
-              {moderator && (act.id === undoable || tables?.some((table) => table.undoable === act.id)) ? (
+              {moderator &&
+              offersUndo(act) &&
+              (act.id === undoable || tables?.some((table) => table.undoable === act.id)) ? (
                 <UndoButton actId={act.id} text={text} size="small" variant="secondary" place="undo" />
               ) : null}
             </li>

@@ -147,5 +147,8 @@ export function undoableActOf(state: BoardState): ActView | undefined {
   const { acts, undoable, cancelled } = state.view
   if (!mayRunDiscussion(state) || cancelled) return undefined
 
-  return acts.findLast(({ id, table }) => id === undoable && (table || isModerator(state)))
+  return acts.findLast((act) => act.id === undoable && offersUndo(act) && (act.table || isModerator(state)))
 }
+
+/** A thumb vote opens at once after `end-timebox`, so the server would refuse to undo that. */
+export const offersUndo = ({ kind }: ActView): boolean => kind !== 'end-timebox'

@@ -103,3 +103,10 @@ describe('in a split room', () => {
     expect(nextStepOf(seated('mo', 2, lastTopic))).toBeNull()
   })
 })
+
+it('offers no Undo for starting a thumb vote', () => {
+  const undoableAfter = (type: 'pause-timebox' | 'end-timebox') =>
+    undoableActOf(stateOf('mo', act(discussingTea(), mo, { type })))
+
+  expect([undoableAfter('pause-timebox')?.kind, undoableAfter('end-timebox')]).toEqual(['pause-timebox', undefined])
+})
