@@ -124,11 +124,7 @@ function checkWaitlist(event: StoredEvent): void {
     const { offeredUntil, plusOnes, mode } = rsvp
     if (offeredUntil && (offeredUntil > event.startsAt || offeredUntil.getTime() < Date.now() - 60_000))
       throw new Breach('An offer ends on time', `${labelOf(event)} holds a seat until ${offeredUntil.toISOString()}`)
-    if (
-      !offeredUntil &&
-      event.startsAt.getTime() > Date.now() + day &&
-      freeSeats(event, poolOf(event, mode)) > plusOnes
-    )
+    if (!offeredUntil && event.startsAt.getTime() > Date.now() && freeSeats(event, poolOf(event, mode)) > plusOnes)
       throw new Breach('No one waits for a free seat', labelOf(event))
   }
 }

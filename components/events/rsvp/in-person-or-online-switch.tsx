@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeatMode } from '#domains/events/schema'
-import { isFull } from '#domains/events/seats-and-waitlist/view'
+import { hasFreeSeats } from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -27,7 +27,7 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
       />
     )
   const currentSeatText = seated ? texts[mode].seated : texts[mode].waiting
-  const full = isFull(pools[other]) || pools[other].waiting > 0
+  const full = !hasFreeSeats(pools[other], 1 + mine.plusOnes)
   if (!full)
     return (
       <InPersonOrOnlineSwitchForm token={token} mode={other} text={currentSeatText} button={texts[other].switchTo} />

@@ -19,7 +19,7 @@ import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
 import { undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
-import { seatsOpenedUpText } from '#domains/events/seats-and-waitlist/view'
+import { hasFreeSeats, seatsOpenedUpText } from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
@@ -138,7 +138,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, join, ticket } = props
   const { event } = link
   const pool = event.pools?.[event.mine?.mode ?? 'in-person'] ?? event
-  const hasOffer = Boolean(event.mine?.offeredUntil)
+  const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
   const asksStillComing = link.asksStillComing && done === null && !props.soon
@@ -163,7 +163,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   )
 
   // Without a seat in the room, the call matters more than the board.
-  const callIsMain = link.mayJoinOnline && link.state === 'waitlisted'
+  const callIsMain = link.mayJoinOnline && link.state === 'waitlisted' && !hasOffer
   const joinOnline = link.mayJoinOnline ? (
     <JoinOnlineInstead token={token} event={event} isMainButton={callIsMain} />
   ) : null
@@ -209,7 +209,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
 
 /** Says where the guest stands, and what came of their last action. An offered seat has its own notice. */
 function GuestStateNotice({ link, done }: Pick<RsvpLinkCardProps, 'link' | 'done'>): ReactNode {
-  if (link.state === 'offered') return null
+  if (link.state === 'offered' || (link.state === 'waitlisted' && waitsForFreeSeats(link.event))) return null
   if (link.state === 'to-approve') return <AwaitingApprovalNotice />
 
   const messages = done === null ? null : outcomeMessages[done]
@@ -263,20 +263,32 @@ function heldTopicText(title: string | null, state: RsvpLinkView['state']): Reac
     : tRich('{topic} isn’t on the board yet.', { topic })
 }
 
+/** Whether the seats that the guest waits for are free. That happens only when it is too late to give them unasked. */
+function waitsForFreeSeats(event: EventPageView): boolean {
+  const { mine, pools } = event
+  if (!mine || (mine.state !== 'waitlisted' && !mine.wanted)) return false
+
+  return hasFreeSeats(pools?.[mine.wanted ?? mine.mode ?? 'in-person'] ?? event, 1 + mine.plusOnes)
+}
+
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }
 
-/** The form to accept a seat that is held for a waitlisted guest until a deadline. */
+/** The form to accept a seat that is free, or held for a waitlisted guest until a deadline. */
 function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferProps): ReactNode {
-  if (!mine?.offeredUntil) return null
+  if (!mine) return null
 
   const { offeredUntil, plusOnes, wanted } = mine
   return (
     <RsvpActionForm token={token} action="accept">
       <Notice title={seatsOpenedUpText(1 + plusOnes, wanted)}>
-        {tRich('Accept by {deadline}.', {
-          deadline: <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />,
-        })}{' '}
-        {wanted ? t('If you don’t, you keep the seat you have.') : t('After that, it goes to the next person.')}
+        {offeredUntil ? (
+          <>
+            {tRich('Accept by {deadline}.', {
+              deadline: <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />,
+            })}{' '}
+            {wanted ? t('If you don’t, you keep the seat you have.') : t('After that, it goes to the next person.')}
+          </>
+        ) : null}
       </Notice>
       <SubmitButton wide>{plusOnes === 0 ? t('Accept the seat') : t('Accept the seats')}</SubmitButton>
     </RsvpActionForm>

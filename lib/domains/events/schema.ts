@@ -116,7 +116,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z
     .object({ action: z.literal('answer'), ...answers })
     .describe('Replaces the guest’s answers to the event’s questions.'),
-  z.object({ action: z.literal('accept') }).describe('Accepts the seats offered to a guest on the waitlist.'),
+  z
+    .object({ action: z.literal('accept') })
+    .describe('Accepts the seats offered to a guest on the waitlist, or takes free ones.'),
   z.object({ action: z.literal('party'), plusOnes }).describe('Changes the number of plus-ones.'),
   z
     .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, ...nameChoiceFields })

@@ -84,8 +84,33 @@ it('keeps the seat of a guest who does not accept to switch, and switches at onc
   expect(await outbox('rsvp-cancelled')).toEqual([])
 })
 
-it('moves no one in the last two hours, and gives a seat back to those who undo', async () => {
+it('gives a seat to the next guest in the last two hours, and Undo does not take it back', async () => {
   const event = await anEvent({ capacity: 1, ...inHours(1.5) })
+  const ana = await comes(event, 'ana')
+  await comes(event, 'bo')
+
+  valued(await cancelRsvpByLink(ana))
+  valued(await undoCancelByLink(ana))
+  expect(await standing(event)).toEqual({ ana: 'waitlisted', bo: 'going' })
+  expect(await outbox('rsvp-seated')).toHaveLength(1)
+})
+
+it('gives a free seat to whoever asks after the start', async () => {
+  const event = await anEvent({ capacity: 1, ...inHours(-0.2) })
+  const [ana, bo] = [await comes(event, 'ana'), await comes(event, 'bo')]
+  valued(await cancelRsvpByLink(ana))
+
+  const cy = await comes(event, 'cy')
+  expect(codeOf(await act(bo, { action: 'accept' }))).toBe('no-offer')
+  expect(await standing(event)).toMatchObject({ bo: 'waitlisted', cy: 'going' })
+
+  valued(await cancelRsvpByLink(cy))
+  valued(await act(bo, { action: 'accept' }))
+  expect(await standing(event)).toMatchObject({ bo: 'going' })
+})
+
+it('moves no one after the start, and gives a seat back to those who undo', async () => {
+  const event = await anEvent({ capacity: 1, ...inHours(-0.2) })
   const ana = await comes(event, 'ana')
   const bo = await comes(event, 'bo')
   valued(await cancelRsvpByLink(ana))

@@ -93,8 +93,8 @@ it('refuses to add people early, to other events, and those who were blocked', a
   expect(await rsvpsOf(event)).toEqual([])
 })
 
-it('lets organizers give a free seat to someone who waits, when the waitlist no longer moves', async () => {
-  const event = await anEvent({ ...soon, capacity: 1 })
+it('lets organizers give a free seat to someone who waits, after the start', async () => {
+  const event = await anEvent({ ...soon, startsAt: fromNow(-hour / 4), capacity: 1 })
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, event.id))
   expect(codeOf(await seatGuest(olga, event.id, bo.id))).toBe('event-full')

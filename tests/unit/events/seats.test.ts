@@ -139,7 +139,7 @@ describe('seats', () => {
         for (const pool of Object.keys(plan.pools) as Pool[]) {
           const free = freeSeats(plan, pool)
           const first = plan.queue.find((waiting) => waiting.pool === pool && waiting.size <= free)
-          expect(decideSeatStatus(plan, { pool, size }) === 'going').toBe(size <= free && !first)
+          expect(decideSeatStatus(plan, { pool, size }, now) === 'going').toBe(size <= free && !first)
         }
       }),
     )
@@ -156,7 +156,7 @@ describe('seats', () => {
         for (const [index, act] of acts.entries()) {
           if (act === 'come') {
             const guest = { id: String(index), pool: 'all' as const, size: 1, from: null, offeredUntil: null }
-            if (decideSeatStatus(plan, guest) === 'going') add(1)
+            if (decideSeatStatus(plan, guest, now) === 'going') add(1)
             else plan = { ...plan, queue: [...plan.queue, guest] }
           }
           if (act === 'leave' && freeSeats(plan, 'all') < capacity) add(-1)
@@ -210,8 +210,10 @@ describe('on the last day', () => {
     [24.1, 'given'],
     [24, 'offered'],
     [2.1, 'offered'],
-    [2, 'kept'],
-    [-1, 'kept'],
+    [2, 'given-late'],
+    [0.1, 'given-late'],
+    [0, 'left-free'],
+    [-1, 'left-free'],
   ])('%d hours before the start, a seat is %s', (hours, stage) =>
     expect(freedSeatPolicyOf(inHours(hours), now)).toBe(stage),
   )
@@ -239,7 +241,7 @@ describe('on the last day', () => {
   it('passes on the seats of an offer that ended, and holds those of the others', () => {
     const queue = [waits('late', 1, now), waits('held', 1, inHours(1)), waits('next'), waits('last')]
     expect(movesAt(20, 4, queue)).toEqual({ seated: '', offered: 'next', expired: 'late' })
-    expect(movesAt(2, 4, queue)).toEqual({ seated: '', offered: '', expired: 'late' })
+    expect(movesAt(2, 4, queue)).toEqual({ seated: 'next', offered: '', expired: 'late' })
   })
 
   it('seats those with an offer at once if the event moves to a later day', () => {
@@ -258,25 +260,44 @@ describe('on the last day', () => {
     ])
   })
 
-  it('gives seats back on undo in the last 2 hours, even while someone waits', () => {
-    const back = (hours: number, taken: number, change: object = {}) => {
-      const rsvp = { mode: null, plusOnes: 1, awaitsApproval: false, cancelledFrom: 'going', ...change }
+  it('seats the first party that fits in the last 2 hours, and no one unasked after the start', () => {
+    const queue = [waits('three', 3), waits('two', 2), waits('one')]
+    expect(movesAt(1, 2, queue)).toEqual({ seated: 'two', offered: '', expired: '' })
+    expect(movesAt(-0.5, 2, queue)).toEqual({ seated: '', offered: '', expired: '' })
+    expect(decideSeatStatus(planAt(-0.5, 2, queue), waits('new'), now)).toBe('going')
+  })
+
+  it('switches no one unasked in the last 2 hours, and keeps no seat for them', () => {
+    const caller: WaitingParty = { ...waits('caller'), pool: 'in-person', from: 'online' }
+    const pools = { 'in-person': { capacity: 1, taken: 0 }, online: { capacity: 1, taken: 1 } }
+    const plan = { ...planAt(1, 0, [caller]), pools }
+
+    expect(computeWaitlistPromotions(plan, now).seated).toEqual([])
+    expect(computeWaitlistPromotions(plan, now, ['caller']).seated).toEqual([caller])
+    expect(decideSeatStatus(plan, { pool: 'in-person', size: 1 }, now)).toBe('going')
+  })
+
+  it('gives seats back on undo ahead of someone who waits only after the start', () => {
+    const back = (hours: number, taken: number, awaitsApproval = false) => {
+      const rsvp = { mode: null, plusOnes: 1, awaitsApproval }
       return statusAfterUndo({ event: { separateSeats: false }, plan: planAt(hours, taken, [waits('one')]), now }, rsvp)
     }
-    expect([back(2, 2), back(2, 3), back(3, 2)]).toEqual(['going', 'waitlisted', 'waitlisted'])
-    expect(back(2, 2, { cancelledFrom: 'waitlisted' })).toBe('waitlisted')
-    expect(back(2, 2, { cancelledFrom: 'waitlisted', awaitsApproval: true })).toBe('waitlisted')
-    expect(back(2, 4, { plusOnes: 0, cancelledFrom: 'waitlisted' })).toBe('waitlisted')
+    expect([back(0, 2), back(0, 3), back(2, 2), back(3, 2)]).toEqual([
+      'going',
+      'waitlisted',
+      'waitlisted',
+      'waitlisted',
+    ])
+    expect(back(0, 2, true)).toBe('waitlisted')
   })
 
   it('seats several guests in turn, and lets those on the waitlist go first', () => {
     const inTurn = (...[taken, queue]: [number, readonly WaitingParty[]]) =>
-      selectPartiesToSeat(planAt(1, taken, queue), [
-        waits('three', 3),
-        waits('two', 2),
-        waits('one'),
-        waits('last'),
-      ]).map(({ id }) => id)
+      selectPartiesToSeat(
+        planAt(1, taken, queue),
+        [waits('three', 3), waits('two', 2), waits('one'), waits('last')],
+        now,
+      ).map(({ id }) => id)
     expect(inTurn(2, [])).toEqual(['two'])
     expect(inTurn(1, [waits('before', 4)])).toEqual(['three'])
     expect(inTurn(1, [waits('before')])).toEqual([])
@@ -284,8 +305,8 @@ describe('on the last day', () => {
 
   it('lets new guests have free seats that fit no one who waits', () => {
     expect(
-      decideSeatStatus(planAt(1, 3, [waits('held', 1, inHours(1)), waits('two', 2)]), { pool: 'all', size: 1 }),
+      decideSeatStatus(planAt(1, 3, [waits('held', 1, inHours(1)), waits('two', 2)]), { pool: 'all', size: 1 }, now),
     ).toBe('going')
-    expect(decideSeatStatus(planAt(1, 3, [waits('one')]), { pool: 'all', size: 1 })).toBe('waitlisted')
+    expect(decideSeatStatus(planAt(1, 3, [waits('one')]), { pool: 'all', size: 1 }, now)).toBe('waitlisted')
   })
 })

@@ -40,11 +40,10 @@ it.each([
 })
 
 it.each([
-  ['one person waits for the free seat', { waiting: 1, plusOnes: 2 }, true],
-  ['several wait, each alone', { waiting: 3, plusOnes: 0 }, true],
-  ['a party of two may be what waits', { waiting: 2, plusOnes: 1 }, false],
-  ['the only one who waits has an offer', { capacity: 3, waiting: 1, offered: 1, plusOnes: 0 }, false],
-  ['no one waits', { waiting: 0, plusOnes: 0 }, false],
-])('says whether a newcomer would wait although a seat is free: %s', (_case, seats, expected) => {
+  ['someone waits, but has not asked for it', { waiting: 1, offered: 0 }, false],
+  ['it is offered to someone', { waiting: 1, offered: 1 }, true],
+  ['another one is offered', { capacity: 3, waiting: 1, offered: 1 }, false],
+  ['no one waits', { waiting: 0, offered: 0 }, false],
+])('says whether a newcomer would wait although a seat is empty: %s', (_case, seats, expected) => {
   expect(isFull({ going: 1, capacity: 2, ...seats })).toBe(expected)
 })

@@ -13,7 +13,7 @@ import {
   type QueueMails,
   sendSeatOffers,
 } from '#domains/events/seats-and-waitlist/commands'
-import { waitlistClosesMs } from '#domains/events/seats-and-waitlist/rules'
+import { offersEndMs } from '#domains/events/seats-and-waitlist/rules'
 import { cancelAllModeSwitches, setDefaultSeatMode } from '#domains/events/seats-and-waitlist/store-rsvp-updates'
 import { offerSeats, setCalendarSequences } from '#domains/events/seats-and-waitlist/store-rsvps'
 import { changeSlug } from '#domains/events/store-slugs'
@@ -134,7 +134,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0)
-    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), queueMails)
+    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - offersEndMs), queueMails)
   if (plan.becomesOpen) await seatSpeakers(tx, eventId)
   if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, queueMails)
   await fillFreeSeatsFromWaitlist(tx, eventId, [], { post: queueMails })

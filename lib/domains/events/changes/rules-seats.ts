@@ -1,11 +1,12 @@
 import { withOnlyPlaceOrMeetingLink } from '#domains/events/rules'
 import {
   computeWaitlistPromotions,
+  freedSeatPolicyOf,
+  offersEndMs,
   type Pool,
   type SeatPlan,
   seatPoolOf,
   selectPartiesToSeat,
-  waitlistClosesMs,
 } from '#domains/events/seats-and-waitlist/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-input-types.ts'
 
@@ -17,7 +18,7 @@ export type SeatChanges = {
   requeued: string[]
   /** Guests whose seat offers are withdrawn. They stay on the waitlist. */
   withdrawn: string[]
-  /** Guests whose seat offers now expire earlier, when the waitlist closes. */
+  /** Guests whose seat offers now expire earlier, 2 hours before the new start. */
   shortened: string[]
   /** Guests who are approved because the event no longer requires approval. */
   approved: string[]
@@ -67,7 +68,7 @@ export function seatChangesOf(
     0,
   )
 
-  const closes = +after.startsAt - waitlistClosesMs
+  const closes = +after.startsAt - offersEndMs
   const offered = guests.filter(({ offeredUntil }) => offeredUntil !== null)
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && tryTakeSeats(guest)))
@@ -75,7 +76,8 @@ export function seatChangesOf(
   // If one kind of seat (in person or online) is removed, guests who were already waiting for the other kind get its
   // free seats before the displaced guests do, except at a hybrid event.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
-  const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
+  const waitlistMoves = after.status === 'published' && freedSeatPolicyOf(after.startsAt, now) !== 'left-free'
+  const first = after.mode === 'hybrid' || !waitlistMoves ? [] : waiting.filter(tryTakeSeats)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))
   for (const guest of first) seatsIn(wanted(guest)).taken -= partySizeOf(guest)
   const requeued = [...unseated, ...displaced.filter(({ status }) => status !== 'going')]
@@ -90,7 +92,7 @@ export function seatChangesOf(
   })
   const inLine = [...staying.filter(({ status, wantedMode }) => status !== 'going' || wantedMode), ...requeued]
   const plan = { ...after, pools, queue: inLine.filter((guest) => !guest.awaitsApproval).map(partyOf), unapproved: 0 }
-  const admitted = idsOf(selectPartiesToSeat(plan, approved.map(partyOf)))
+  const admitted = idsOf(selectPartiesToSeat(plan, approved.map(partyOf), now))
   const queue = inLine.filter((guest) => !guest.awaitsApproval || approved.length > 0).map(partyOf)
   const moves = computeWaitlistPromotions({ ...plan, queue }, now, admitted)
   return {

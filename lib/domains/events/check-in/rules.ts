@@ -1,17 +1,17 @@
 import { eventIsCanceled, noSuchEvent } from '#domains/events/rules'
 import { isEndedByOrganizer, type RsvpState } from '#domains/events/rules-guest-state'
 import { type EventStatus, isPublicEvent } from '#domains/events/rules-status'
-import { waitlistClosesMs } from '#domains/events/seats-and-waitlist/rules'
+import { offersEndMs } from '#domains/events/seats-and-waitlist/rules'
 import { normalizeSearchText, wordsOf } from '#domains/search/rules-words'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 /**
- * The time from which check-in grants a seat even if the event is full: when the waitlist closes, so that no one who
- * waits is passed over. There is no end time, so hosts can add check-ins later. Null for a canceled event or a draft.
+ * The time from which check-in grants a seat even if the event is full: when the last offers of a seat end.
+ * Null unless the event is published.
  */
 export function walkInsOpenAt({ status, startsAt }: { status: EventStatus; startsAt: Date }): Date | null {
-  return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
+  return status === 'published' ? new Date(startsAt.getTime() - offersEndMs) : null
 }
 
 export function checkWalkInsOpen(event: { status: EventStatus; startsAt: Date }, now: Date): Result<null> {

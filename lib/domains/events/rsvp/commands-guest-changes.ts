@@ -3,7 +3,7 @@ import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDead
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { fillFreeSeatsFromWaitlist, seatWhileWaiting } from '#domains/events/seats-and-waitlist/commands'
-import { decideSeatStatus, seatPoolOf } from '#domains/events/seats-and-waitlist/rules'
+import { decideSeatStatus, mayTakeFreeSeats, seatPoolOf } from '#domains/events/seats-and-waitlist/rules'
 import {
   cancelModeSwitch,
   requestModeSwitch,
@@ -49,7 +49,7 @@ export async function switchSeatModeByLink(
   if (keepPlace && rsvp.status === 'going')
     return fail('conflict', 'seated-meanwhile', t('You just got the seat you were waiting for, so we changed nothing.'))
 
-  const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
+  const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }, now) === 'going'
   const mayWait = rsvp.awaitsApproval || (wait && !keepPlace)
   if (!isFree && !mayWait) return allSeatsTakenError(rsvp.status === 'going', mode)
 
@@ -80,14 +80,16 @@ export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Re
   return ok(null)
 }
 
-/** Accepts the seat offer of the waitlisted guest with this RSVP link. Fails once the offer has expired. Idempotent. */
+/** Gives the waiting guest with this RSVP link the offered or free seats. Fails once an offer has expired. Idempotent. */
 export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   const open = checkEventAcceptsRsvps(seats.event, seats.now)
   if (!open.ok) return open
-  if (rsvp.offeredUntil && seats.now < rsvp.offeredUntil) {
+
+  const hasOffer = rsvp.offeredUntil !== null && seats.now < rsvp.offeredUntil
+  if (hasOffer || mayTakeFreeSeats(seats.plan, rsvp.id)) {
     await fillFreeSeatsFromWaitlist(tx, seats.event.id, [rsvp.id])
     await markStillComing(tx, rsvp.id, seats.now)
     return ok(null)
@@ -120,7 +122,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   ]
   if (
     more > 0 &&
-    held.some((mode) => decideSeatStatus(plan, { pool: seatPoolOf(event, mode), size: more }) !== 'going')
+    held.some((mode) => decideSeatStatus(plan, { pool: seatPoolOf(event, mode), size: more }, now) !== 'going')
   )
     return fail('conflict', 'seats-taken', t('There aren’t enough free seats. You still have yours.'))
   await setPlusOnes(tx, rsvp.id, plusOnes)

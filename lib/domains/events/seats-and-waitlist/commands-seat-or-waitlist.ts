@@ -143,7 +143,7 @@ function decideSeat(
 
   const mode = event.separateSeats ? (guest.mode ?? 'in-person') : null
   const awaitsApproval = event.approves && !guest.approved
-  const status = awaitsApproval ? 'waitlisted' : decideSeatStatus(plan, partyOf(event, { mode, plusOnes }))
+  const status = awaitsApproval ? 'waitlisted' : decideSeatStatus(plan, partyOf(event, { mode, plusOnes }), now)
 
   const last = known?.sequence ?? -1
   const sequence = status === 'going' && !reason.later ? nextCalendarSequence(last, event.sequence) : last

@@ -19,7 +19,7 @@ export type QueueMails = (mails: readonly UnlimitedMail[]) => Promise<void>
 
 /**
  * Gives free seats to the first waitlisted parties that fit, and emails them. A guest who switches mode gives up their
- * old seat. In the last 24 hours, seats are only offered, with a deadline. Locks the event.
+ * old seat. `freedSeatPolicyOf` says when seats are only offered, or left free. Locks the event.
  * @param asking - the RSVPs of guests who are claiming a free or offered seat
  * @param options.approved - the RSVPs that an organizer just approved, so that the emails can say so
  */
@@ -65,7 +65,7 @@ export async function approveRsvps(
   const { queue } = seats.plan
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
-  await fillFreeSeatsFromWaitlist(tx, eventId, idsOf(selectPartiesToSeat(others, queue.filter(isNew))), {
+  await fillFreeSeatsFromWaitlist(tx, eventId, idsOf(selectPartiesToSeat(others, queue.filter(isNew), seats.now)), {
     approved,
     post,
   })

@@ -35,18 +35,26 @@ export type SeatPlan = {
   unapproved: number
 }
 
-/** The waitlist closes this many ms before the start. */
-export const waitlistClosesMs = 2 * hourMs
+/** Offers of a seat end this many ms before the start, at the latest. */
+export const offersEndMs = 2 * hourMs
 
 /**
  * What happens to a seat that becomes free now. `given`: the next party on the waitlist gets it. `offered`: from 24
- * hours before the start, that party must accept it, since they may have other plans. `kept`: from 2 hours before the
- * start, it stays free, since no one could come in time.
+ * hours before the start, that party must accept it, since they may have other plans. `given-late`: from 2 hours
+ * before the start, there is no time for an offer, so they get it. `left-free`: after the start, it goes to whoever asks.
  */
-export function freedSeatPolicyOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
+export function freedSeatPolicyOf(startsAt: Date, now: Date): FreedSeatPolicy {
   const left = startsAt.getTime() - now.getTime()
   if (left > 24 * hourMs) return 'given'
-  return left > waitlistClosesMs ? 'offered' : 'kept'
+  if (left > offersEndMs) return 'offered'
+  return left > 0 ? 'given-late' : 'left-free'
+}
+
+type FreedSeatPolicy = 'given' | 'offered' | 'given-late' | 'left-free'
+
+/** Whether a waiting party gets a free seat only by asking. A late switch would take away the seat that they plan to use. */
+function mustAskForSeat({ from }: WaitingParty, policy: FreedSeatPolicy): boolean {
+  return policy === 'left-free' || (policy === 'given-late' && from !== null)
 }
 
 /** Whether it is between 10 PM and 8 AM. */
@@ -55,7 +63,7 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until the waitlist closes. */
+/** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until 2 hours before the start. */
 export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
   // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
   const quarter = hourMs / 4
@@ -66,7 +74,7 @@ export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; ti
     at += counted || step
     left -= counted
   }
-  return new Date(Math.min(at, startsAt.getTime() - waitlistClosesMs))
+  return new Date(Math.min(at, startsAt.getTime() - offersEndMs))
 }
 
 export function seatPoolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
@@ -80,16 +88,35 @@ export function freeSeats(plan: Pick<SeatPlan, 'pools'>, pool: Pool): number {
   return seats.capacity === null ? Number.POSITIVE_INFINITY : Math.max(0, seats.capacity - seats.taken)
 }
 
+/** Whether a waiting party can be seated within the limit: on free seats, or on those offered to it. */
+export function hasRoomFor(plan: Pick<SeatPlan, 'pools'>, party: Omit<WaitingParty, 'id' | 'from'>): boolean {
+  return party.offeredUntil !== null || party.size <= freeSeats(plan, party.pool)
+}
+
+/** Whether this RSVP waits without an offer, although enough seats are free. Its guest gets them by asking. */
+export function mayTakeFreeSeats(plan: SeatPlan, rsvpId: string): boolean {
+  return plan.queue.some((party) => party.id === rsvpId && party.offeredUntil === null && hasRoomFor(plan, party))
+}
+
 /** Whether anyone has a seat or waits for one. */
 export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' | 'queue' | 'unapproved'>): boolean {
   return queue.length + unapproved > 0 || Object.values(pools).some(({ taken }) => taken > 0)
 }
 
-/** Seats a new party if enough seats are free and no waitlisted party could take them. Otherwise waitlists it. */
-export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
+/** Seats a new party if enough seats are free and no waitlisted party is due them. Otherwise waitlists it. */
+export function decideSeatStatus(
+  plan: SeatPlan,
+  { pool, size }: Pick<WaitingParty, 'pool' | 'size'>,
+  now: Date,
+): SeatStatus {
+  const policy = freedSeatPolicyOf(plan.startsAt, now)
   const free = freeSeats(plan, pool)
   const isWanted = plan.queue.some(
-    (waiting) => waiting.pool === pool && waiting.size <= free && waiting.offeredUntil === null,
+    (waiting) =>
+      waiting.pool === pool &&
+      waiting.size <= free &&
+      waiting.offeredUntil === null &&
+      !mustAskForSeat(waiting, policy),
   )
   return size <= free && !isWanted ? 'going' : 'waitlisted'
 }
@@ -102,7 +129,7 @@ export function mayJoinOnlineInstead(
   if (seatPoolOf(event, rsvp.mode) !== 'in-person' || !checkEventAcceptsRsvps(plan, now).ok) return false
   if (rsvp.status === 'cancelled' || rsvp.awaitsApproval || rsvp.wantedMode) return false
 
-  return decideSeatStatus(plan, { pool: 'online', size: 1 + rsvp.plusOnes }) === 'going'
+  return decideSeatStatus(plan, { pool: 'online', size: 1 + rsvp.plusOnes }, now) === 'going'
 }
 
 /** A copy of the seat plan with a new party added: seated, or at the end of the waitlist. */
@@ -113,27 +140,23 @@ export function seatPlanWithNewParty(plan: SeatPlan, party: WaitingParty, status
 }
 
 /** Admits several parties, one after the other. Returns those that get seats. */
-export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
-  let now = plan
+export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingParty[], now: Date): WaitingParty[] {
+  let current = plan
   return parties.filter((party) => {
-    const status = decideSeatStatus(now, party)
-    now = seatPlanWithNewParty(now, party, status)
+    const status = decideSeatStatus(current, party, now)
+    current = seatPlanWithNewParty(current, party, status)
     return status === 'going'
   })
 }
 
-/**
- * Whether a guest who undoes a cancellation is seated or waitlisted. They are seated if enough seats are free and no
- * waiting party fits them. In the last 2 hours, a guest who had a seat takes free seats ahead of the waitlist.
- */
+/** Whether a guest who undoes a cancellation is seated or waitlisted. They count as a new party. */
 export function statusAfterUndo(
   { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
-  rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
+  rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean },
 ): SeatStatus {
   if (rsvp.awaitsApproval) return 'waitlisted'
   const party = { pool: seatPoolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
-  const mayReclaimSeat = rsvp.cancelledFrom === 'going' && freedSeatPolicyOf(plan.startsAt, now) === 'kept'
-  return mayReclaimSeat && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
+  return decideSeatStatus(plan, party, now)
 }
 
 /** The changes to make to the waitlist now. Each list is in waitlist order. */
@@ -147,7 +170,7 @@ export type WaitlistMoves = {
 
 /**
  * Decides who on the waitlist gets a seat or an offer now: always the first party that fits the free seats. `asking`
- * lists the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is closed.
+ * lists the RSVPs of guests who are claiming a free or offered seat; they get it ahead of the others.
  */
 export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
@@ -178,8 +201,8 @@ export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: rea
   }
   const next = () => {
     for (const one of waiting) {
-      if (!fits(one)) continue
-      if (stage === 'given') {
+      if (!fits(one) || mustAskForSeat(one, stage)) continue
+      if (stage !== 'offered') {
         seat(one)
         // The seats that this party gave up may fit someone earlier on the waitlist, so start over.
         if (one.from !== null) return true
@@ -191,6 +214,6 @@ export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: rea
     }
     return false
   }
-  if (stage !== 'kept') while (next());
+  while (next());
   return moves
 }

@@ -14,8 +14,6 @@ type Seats = {
   going: number
   capacity: number | null
   offered?: number
-  waiting?: number
-  plusOnes?: number
   pools?: Pools | null
 }
 
@@ -35,23 +33,14 @@ export function seats(count: number): string {
   return t('{count, plural, one {# seat} other {# seats}}', { count })
 }
 
-/**
- * Whether the next RSVP goes on the waitlist, in person and online. In the last 2 hours the waitlist doesn't move, so
- * seats can be free and still go to no newcomer: see `decideSeatStatus`.
- */
+/** Whether the next RSVP goes on the waitlist, in person and online. */
 export function isFull(seats: Seats): boolean {
-  const largestParty = 1 + (seats.plusOnes ?? Number.POSITIVE_INFINITY)
+  return freeSeatCount(seats) === 0
+}
 
-  return poolsOf(seats).every(({ going, capacity, offered = 0, waiting = 0 }) => {
-    if (capacity === null) return false
-
-    const free = capacity - going - offered
-    const withoutOffer = waiting - offered
-    // The sizes of the waiting parties aren't known here, so this is true only if one of them must fit.
-    const isWanted = withoutOffer > 0 && Math.min(withoutOffer, largestParty) <= free
-
-    return free <= 0 || isWanted
-  })
+export function hasFreeSeats(seats: Seats, count: number): boolean {
+  const free = freeSeatCount(seats)
+  return free === null || free >= count
 }
 
 /** The number of free seats; null if they are unlimited. */
@@ -84,7 +73,7 @@ export function seatsLeftLabelOrEmpty(event: Seats): string {
 
 export const waitlistExplanation = () =>
   t(
-    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.',
+    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, until 2 hours before the start.',
   )
 
 export function seatsOpenedUpText(count: number, mode: SeatMode | null): string {
