@@ -3,6 +3,7 @@ import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -19,6 +20,7 @@ import {
   type ManagedGuest,
 } from '#domains/events/guests/view'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#domains/events/rules-guest-state'
+import { hasRoomFor, type SeatPlan } from '#domains/events/seats-and-waitlist/rules'
 import { peopleCountText } from '#domains/events/seats-and-waitlist/view'
 import { modeNames } from '#domains/events/view'
 import { paths } from '#lib/paths'
@@ -32,11 +34,21 @@ type GuestTableProps = {
   past: boolean
   /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
   seat: FormAction | null
+  pools: SeatPlan['pools']
   /** Whether the viewer sees email addresses. */
   addresses: boolean
 }
 
-export function GuestTable({ eventId, found, listQuery, zone, past, seat, addresses }: GuestTableProps): ReactNode {
+export function GuestTable({
+  eventId,
+  found,
+  listQuery,
+  zone,
+  past,
+  seat,
+  pools,
+  addresses,
+}: GuestTableProps): ReactNode {
   const { search: q, show, sort, page } = listQuery
   const numbered = show === 'waitlisted' && sort === 'order' && !q
   const separate = found.guests.some(({ mode }) => mode !== null)
@@ -94,14 +106,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-x-3 max-sm:justify-end">
               {seat && (isOnWaitlist(guest.state) || guest.wanted) ? (
-                <SingleButtonForm action={seat} fields={{ id: eventId, personId: guest.id }}>
-                  <SubmitButton variant="secondary" size="small">
-                    {tRich('Give seat<hidden> to {name}</hidden>', {
-                      name: <bdi>{guestDisplayName(guest)}</bdi>,
-                      hidden: <span className="sr-only" />,
-                    })}
-                  </SubmitButton>
-                </SingleButtonForm>
+                <GiveSeatForm action={seat} {...{ eventId, guest, pools }} />
               ) : null}
               <TextLink
                 href={paths.organizeGuests(eventId, { q, show, sort, page, remove: guest.id })}
@@ -118,6 +123,45 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
         ],
       }))}
     />
+  )
+}
+
+type GiveSeatProps = Pick<GuestTableProps, 'eventId' | 'pools'> & { action: FormAction; guest: ManagedGuest }
+
+/** Asks first if the party doesn't fit. */
+function GiveSeatForm({ action, eventId, guest, pools }: GiveSeatProps): ReactNode {
+  const name = guestDisplayName(guest)
+  const size = 1 + guest.plusOnes
+  const fields = { id: eventId, personId: guest.id }
+  const label = tRich('Give seat<hidden> to {name}</hidden>', {
+    name: <bdi>{name}</bdi>,
+    hidden: <span className="sr-only" />,
+  })
+
+  if (hasRoomFor({ pools }, { pool: guest.wanted ?? guest.mode ?? 'all', size, offeredUntil: guest.offeredUntil }))
+    return (
+      <SingleButtonForm action={action} fields={fields}>
+        <SubmitButton variant="secondary" size="small">
+          {label}
+        </SubmitButton>
+      </SingleButtonForm>
+    )
+
+  return (
+    <SingleButtonForm action={action} fields={{ ...fields, overLimit: 'yes' }}>
+      <ConfirmButton
+        variant="secondary"
+        size="small"
+        question={t('Go over the limit?')}
+        text={t(
+          'This guest gets {count, plural, one {a seat} other {# seats}} and an email. The limit stays the same for everyone else.',
+          { count: size },
+        )}
+        yes={t('Go over the limit')}
+      >
+        {label}
+      </ConfirmButton>
+    </SingleButtonForm>
   )
 }
 

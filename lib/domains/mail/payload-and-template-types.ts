@@ -56,8 +56,8 @@ export type MailPayloads = {
     regular?: true
     added?: true
   }
-  /** Tells a guest that they have a seat. `switched` means that it replaces their online or in-person seat. */
-  'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true; stillWaits?: true }
+  /** Tells a guest that they have a seat. `switched` means that it replaces their other seat, `given` that an organizer gave it. */
+  'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true; stillWaits?: true; given?: true }
   /** `expired`: the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them. */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
   /** Offers a seat to a waitlisted guest. `until` is when the offer expires, as an ISO string. */

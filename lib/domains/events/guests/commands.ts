@@ -9,8 +9,9 @@ import {
   type RsvpState,
   type RsvpStatus,
 } from '#domains/events/rules-guest-state'
-import { approveRsvps, fillFreeSeatsFromWaitlist, type LockedSeats } from '#domains/events/seats-and-waitlist/commands'
+import { approveRsvps, type LockedSeats, seatChosenParty } from '#domains/events/seats-and-waitlist/commands'
 import { type SeatChoices, seatOrWaitlistGuest } from '#domains/events/seats-and-waitlist/commands-seat-or-waitlist'
+import { hasRoomFor } from '#domains/events/seats-and-waitlist/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import * as store from '#domains/events/store'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
@@ -147,23 +148,28 @@ export async function approveGuests(
 }
 
 /**
- * Gives a waitlisted guest a free seat and emails them. Organizers need this in the last 2 hours before the start, when
- * the waitlist no longer fills seats by itself. A guest who waits to switch gets that seat. Idempotent.
+ * Seats a waiting guest with their plus-ones, and emails them. A guest who waits to switch gets that seat. Idempotent.
+ * @param overLimit - the organizer has agreed to seat more people than the limit, which stays as it is
  */
-export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
-  return withLockedGuest(actor, eventId, personId, async (tx, { seats, rsvp, state }) => {
-    if (!isOnWaitlist(state) && !rsvp.wantedMode) return ok(null)
+export async function seatGuest(
+  actor: Actor,
+  eventId: string,
+  personId: string,
+  { overLimit = false } = {},
+): Promise<Result<ChangedGuest>> {
+  return withLockedGuest(actor, eventId, personId, async (tx, { seats, rsvp }) => {
+    const party = seats.plan.queue.find(({ id }) => id === rsvp.id)
+    if (!party) return ok(null)
     const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
-    await fillFreeSeatsFromWaitlist(tx, eventId, [rsvp.id])
-
-    const after = await store.findRsvp(tx, eventId, personId)
-    if (after?.status !== 'going' || after.wantedMode)
+    if (!overLimit && !hasRoomFor(seats.plan, party))
       return fail(
         'conflict',
         'event-full',
-        t('There aren’t enough free seats. Add seats under Edit, or remove a guest.'),
+        t('There aren’t enough free seats. To go over the limit, reload the guest list and give the seat there.'),
       )
+
+    await seatChosenParty(tx, seats.event, rsvp.id)
     await recordAuditEntry(tx, actor, {
       act: 'guest-seated',
       subject: 'event',

@@ -4,6 +4,8 @@ import { mayEditEvents } from '#domains/events/policy'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import { type Question, questionsOf } from '#domains/events/rules-rsvp-questions'
+import type { SeatPlan } from '#domains/events/seats-and-waitlist/rules'
+import { readSeats } from '#domains/events/seats-and-waitlist/store'
 import { listLatestGuestNames, listPublicGuestNames } from '#domains/events/store-guest-names'
 import type { UpcomingRsvp } from '#domains/events/view'
 import type { Actor } from '#lib/auth/actor'
@@ -31,6 +33,12 @@ export async function getAllGuests(
     questions: questionsOf(event.value),
     guests: await store.listAllGuests(eventId, actor),
   })
+}
+
+/** An event's limits and taken seats. Empty for everyone but organizers. */
+export async function getSeatPools(actor: Actor, eventId: string): Promise<SeatPlan['pools']> {
+  const seats = mayEditEvents(actor) ? await readSeats(db(), eventId) : null
+  return seats?.plan.pools ?? {}
 }
 
 /** How many came so far, with or without an RSVP. Null if no one was counted, or the actor may not see the guests. */

@@ -29,6 +29,8 @@ export const guestAddition = z.object({
 })
 export const guestRemoval = z.object({ id, personId: id, reason: removalReason })
 
+export const guestSeating = z.object({ id, personId: id, overLimit: z.literal('yes').optional() })
+
 /** The form that approves guests. `personId` holds their ids, separated by spaces. */
 export const guestApproval = z.object({
   id,

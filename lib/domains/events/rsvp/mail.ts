@@ -215,7 +215,14 @@ export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTempla
         extras,
       )
     },
-    'rsvp-seated': ({ rsvpId, sequence, switched, approved, stillWaits }, to) => {
+    'rsvp-seated': ({ rsvpId, sequence, switched, approved, stillWaits, given }, to) => {
+      if (given) {
+        const news = (event: { mode: string }) => [
+          t('An organizer gave you a seat.'),
+          ...(switched ? switchedModeText(event) : []),
+        ]
+        return calendarInvitationMail(rsvpId, to, sequence, t('You got a seat'), news, extras)
+      }
       if (approved) {
         const news = () => [t('An organizer approved your RSVP. See you there.')]
         return calendarInvitationMail(rsvpId, to, sequence, t('Your seat is saved'), news, extras)

@@ -38,7 +38,7 @@ export async function fillFreeSeatsFromWaitlist(
   const { event, plan, now } = seats
   const { seated, offered, expired } = computeWaitlistPromotions(plan, now, asking)
   if (expired.length > 0) await expireSeatOffers(tx, idsOf(expired), now, post)
-  if (seated.length > 0) await seatGuestsAndNotify(tx, event, idsOf(seated), approved, post)
+  if (seated.length > 0) await seatGuestsAndNotify(tx, event, idsOf(seated), { approved }, post)
   const deadline = seatOfferDeadlineOf(event, now)
   if (offered.length > 0) await sendSeatOffers(tx, idsOf(offered), deadline, post)
   const ended = [...seated, ...expired]
@@ -88,13 +88,20 @@ export async function seatWhileWaiting(
   await enqueueMails(tx, [{ kind: 'rsvp-seated', to: email, payload: { rsvpId: rsvp.id, sequence, stillWaits: true } }])
 }
 
+/** Seats the waiting party that an organizer chose, whatever the limit. The caller must lock the Event row. */
+export async function seatChosenParty(tx: Tx, event: Event, rsvpId: string): Promise<void> {
+  await seatGuestsAndNotify(tx, event, [rsvpId], { given: true }, (mails) => enqueueMails(tx, mails))
+  // A party that switched has freed seats of the other kind.
+  await fillFreeSeatsFromWaitlist(tx, event.id)
+}
+
 const idsOf = (waiting: readonly WaitingParty[]) => waiting.map(({ id }) => id)
 
 async function seatGuestsAndNotify(
   tx: Tx,
   event: Event,
   ids: readonly string[],
-  approved: readonly string[],
+  { approved = [], given }: { approved?: readonly string[]; given?: true },
   post: QueueMails,
 ): Promise<void> {
   const next = (await readRsvpsWithEmail(tx, ids)).map((rsvp) => ({
@@ -112,6 +119,7 @@ async function seatGuestsAndNotify(
         sequence,
         ...(status === 'going' && { switched: true as const }),
         ...(approved.includes(id) && { approved: true as const }),
+        ...(given && { given }),
       },
     })),
   )

@@ -3,7 +3,7 @@
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#domains/events/guests/commands'
-import { guestAddition, guestApproval, guestRemoval } from '#domains/events/guests/schema'
+import { guestAddition, guestApproval, guestRemoval, guestSeating } from '#domains/events/guests/schema'
 import { isActiveRsvp, type RsvpState } from '#domains/events/rules-guest-state'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
@@ -29,9 +29,13 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
   })
 }
 
-/** Gives someone on the waitlist a free seat. */
+/** Gives someone on the waitlist a seat. */
 export async function seat(_before: FormState, form: FormData): Promise<FormState> {
-  return runGuestCommand(form, seatGuest, { going: 'seated' })
+  return runForm(form, guestSeating, {
+    command: (actor, { id, personId, overLimit }) => seatGuest(actor, id, personId, { overLimit: overLimit === 'yes' }),
+    done: ({ id }, { state }) =>
+      redirectWithConfirmation(paths.organizeGuests(id), state === 'going' ? 'seated' : 'guest-gone'),
+  })
 }
 
 /** Removes a guest, and emails them the reason. */

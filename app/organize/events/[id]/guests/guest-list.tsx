@@ -7,7 +7,7 @@ import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { getAllGuests } from '#domains/events/guests/queries'
+import { getAllGuests, getSeatPools } from '#domains/events/guests/queries'
 import { type GuestListOptions, type GuestsPage, inviteeFilters } from '#domains/events/guests/view'
 import { getInviteeCounts, getInvitees } from '#domains/events/invitations/queries'
 import { maySeeEmailAddresses } from '#domains/events/policy'
@@ -79,10 +79,11 @@ export async function GuestList({
       </>
     )
 
+  const pools = seat && guests.counts.waitlisted > 0 ? await getSeatPools(actor, eventId) : {}
   return (
     <>
       {filter}
-      <GuestTable {...{ eventId, listQuery, zone, past, seat, addresses }} found={guests} />
+      <GuestTable {...{ eventId, listQuery, zone, past, seat, pools, addresses }} found={guests} />
       <Pager page={guests.page} pages={guests.pages} href={href} />
       {addresses ? <GuestDownloads eventId={eventId} rsvps={guests.counts.all} /> : null}
     </>
