@@ -42,11 +42,21 @@ it('gives the last open role to one of two members who claim it at once, with a 
   expect(codeOf(await volunteerForRole(visitor, event.id, 'host'))).toBe('sign-in-first')
 })
 
-it('leaves no one on the waitlist who claims a role at a full event', async () => {
+it('takes the offer to host a full event, and puts the member on the waitlist', async () => {
   const event = await anEvent({ ...all, capacity: 1 })
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
   valued(await volunteerForRole(ana, event.id, 'speaker'))
-  expect(codeOf(await volunteerForRole(bo, event.id, 'host'))).toBe('no-seat')
+
+  valued(await volunteerForRole(bo, event.id, 'host'))
+  expect((await rsvpsOf(event)).map(({ status }) => status)).toEqual(['going', 'waitlisted'])
+  expect(await db().eventRole.count({ where: { personId: bo.id, role: 'host' } })).toBe(1)
+})
+
+it('leaves no one on the waitlist who claims another role at a full event', async () => {
+  const event = await anEvent({ ...all, capacity: 1 })
+  const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
+  valued(await volunteerForRole(ana, event.id, 'speaker'))
+  expect(codeOf(await volunteerForRole(bo, event.id, 'note-taker'))).toBe('no-seat')
   expect(await rsvpsOf(event)).toHaveLength(1)
   // Moderators need no seat.
   valued(await volunteerForRole(bo, event.id, 'moderator'))

@@ -91,7 +91,7 @@ export const changeOwnRole = operation({
   tag: 'events',
   access: 'members',
   summary:
-    'Claims a role at an event for the signed-in member, with a seat, or gives it back. `name` chooses whether the event’s page may name them. Moderators need no seat, but an organizer has to accept them.',
+    'Claims a role at an event for the signed-in member, with a seat, or gives it back. `name` chooses whether the event’s page may name them. Moderators need no seat, but an organizer has to accept them. At a full event, a host joins the waitlist.',
   params: slugParams,
   body: ownRoleBody,
   examples: [

@@ -26,7 +26,7 @@ import * as store from './store.ts'
 export async function volunteerForRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
-  // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.
+  // Any failure rolls back the transaction, so that a member who is refused isn't left on the waitlist.
   return limitConcurrentTransactions(() =>
     runTransactionOrRollBack<null>(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
@@ -37,7 +37,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
       const { holders, taken } = await store.readRoleHoldersAndCounts(tx, eventId)
       if (holders.some((holder) => holder.personId === actor.id && holder.role === role)) return ok(null)
       if (unfilledRoleCountsOf(seats.event, taken, seats.now)[role] === 0) return roleFilledError()
-      const seated = role === 'moderator' ? ok(null) : await reserveSeatForVolunteer(tx, seats, actor)
+      const seated = role === 'moderator' ? ok(null) : await reserveSeatForVolunteer(tx, seats, actor, role)
       if (!seated.ok) return seated
       await store.addRoleHolder(tx, { eventId, personId: actor.id, role })
       await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'claimed' }, actor.email)
@@ -46,10 +46,17 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
   )
 }
 
-async function reserveSeatForVolunteer(tx: Tx, seats: LockedSeats, actor: Member): Promise<Result<null>> {
+async function reserveSeatForVolunteer(
+  tx: Tx,
+  seats: LockedSeats,
+  actor: Member,
+  role: EventRole,
+): Promise<Result<null>> {
   const done = await seatOrWaitlistGuest(tx, seats, { personId: actor.id, email: actor.email, rsvpId: newId() })
   if (!done.ok) return done
-  return done.value.status === 'going' ? ok(null) : roleNeedsSeatError()
+
+  // A host may wait for a seat, since an organizer has to accept them anyway.
+  return done.value.status === 'going' || role === 'host' ? ok(null) : roleNeedsSeatError()
 }
 
 /** Gives up one of the actor's roles. A moderator loses their rights. The seat stays. Idempotent. */
