@@ -44,7 +44,7 @@ type Row = Pick<Mail, 'kind' | 'to' | 'subject' | 'text' | 'requestEvent'> & {
 /** Emails put right-to-left titles between these marks. */
 const withoutIsolates = (text: string) => text.replace(/[\u2068\u2069]/g, '')
 
-const seatButton = /(?<=(?:Save my seat|Ask for a seat)\W+http\S+\/invitation\/)[\w-]+/g
+const seatButton = /(?<=(?:Save my seat|Ask for a seat|Join the waitlist)\W+http\S+\/invitation\/)[\w-]+/g
 
 /** Moves new emails from the local mailbox to their readers, and returns them. */
 export async function collectMail(world: World): Promise<[Person, Mail][]> {

@@ -3,8 +3,8 @@ import { seatGuest } from '#domains/events/guests/commands'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import { db } from '#lib/db/client'
-import { mailsTo } from '#tests/integration/support/invited-people'
-import { threeEvents } from '#tests/integration/support/three-events'
+import { announce, mailsTo } from '#tests/integration/support/invited-people'
+import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 
 /** Two subscribers at a series' first date: Ana has the only seat, and Bo waits. */
@@ -30,4 +30,14 @@ it('seats only the chosen party over the limit, once the organizer has agreed', 
   expect(await db().rsvp.findMany({ where: { status: 'waitlisted' } })).toMatchObject([{ personId: bo.id }])
   expect(await db().event.findUnique({ where: { id: first } })).toMatchObject({ capacity: 1 })
   expect((await mailsTo(cy)).filter(({ text }) => text.includes('An organizer gave you a seat.'))).toHaveLength(1)
+})
+
+it('invites to the waitlist', async () => {
+  const { olga, first } = await aFullRoom()
+  const cy = await aSubscriber('cy')
+  await announce(olga, first)
+
+  const [mail] = await mailsTo(cy)
+  expect(mail?.text).toContain('Join the waitlist')
+  expect(mail?.text).not.toContain('Save my seat')
 })

@@ -1,4 +1,4 @@
-import { declineLine, rsvpButton } from '#domains/events/invitations/mail'
+import { declineLine, readRsvpButton } from '#domains/events/invitations/mail'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -50,7 +50,13 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
     }
 
   const { why, block, headers } = await readInviteeFooter(db(), invitee)
-  return { button: rsvpButton(event, invitee), decline: [declineLine(event, invitee)], last: [block], why, headers }
+  return {
+    button: await readRsvpButton(db(), event, invitee),
+    decline: [declineLine(event, invitee)],
+    last: [block],
+    why,
+    headers,
+  }
 }
 
 /** Tells an invitee about a change, unless they have since answered or unsubscribed, or the email is out of date. */

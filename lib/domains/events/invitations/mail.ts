@@ -9,6 +9,8 @@ import {
 } from '#domains/events/mail-parts/mail'
 import { rsvpLinkExpiry } from '#domains/events/rules'
 import { withRowsOf } from '#domains/events/rules-with'
+import { readSeats } from '#domains/events/seats-and-waitlist/store'
+import { isFull } from '#domains/events/seats-and-waitlist/view'
 import * as store from '#domains/events/store'
 import { findRsvp } from '#domains/events/store'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
@@ -28,17 +30,27 @@ import { findAnnouncement, markNotAnnounced, shouldReceiveAnnouncement } from '.
 import { type Recipient, recordInvitation } from './store-invitees.ts'
 import { readMailTopics } from './topics.ts'
 
-const rsvpButtonLabel = (event: Event) => (event.approves ? t('Ask for a seat') : t('Save my seat'))
+async function readRsvpButtonLabel(tx: Tx, event: Event): Promise<string> {
+  if (event.approves) return t('Ask for a seat')
 
-/** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
-export function rsvpButton(event: Event, recipient: Recipient | null): { link: MailLink } {
-  const url = env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
-  return { link: { label: rsvpButtonLabel(event), url } }
+  const seats = event.capacity === null ? null : await readSeats(tx, event.id)
+  const isEventFull =
+    seats && Object.values(seats.plan.pools).every(({ capacity, taken }) => isFull({ capacity, going: taken }))
+  return isEventFull ? t('Join the waitlist') : t('Save my seat')
+}
+
+/** Without a recipient, this is a placeholder for the preview. */
+function invitationUrlOf(event: Event, recipient: Recipient | null): string {
+  return env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
+}
+
+export async function readRsvpButton(tx: Tx, event: Event, recipient: Recipient | null): Promise<{ link: MailLink }> {
+  return { link: { label: await readRsvpButtonLabel(tx, event), url: invitationUrlOf(event, recipient) } }
 }
 
 /** The line below the RSVP button. Both lead to the invitation's page, which has both answers. */
 export function declineLine(event: Event, recipient: Recipient | null): MailBlock {
-  const { url } = rsvpButton(event, recipient).link
+  const url = invitationUrlOf(event, recipient)
   return { text: t('Can’t make it?'), links: [{ label: t('Let us know'), url }] }
 }
 
@@ -54,7 +66,7 @@ export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promi
   if (!id || !(await shouldReceiveAnnouncement(event.id, { id, email: guest.email }))) return null
 
   await recordInvitation(tx, event.id, guest)
-  return rsvpButton(event, guest)
+  return readRsvpButton(tx, event, guest)
 }
 
 /**
@@ -63,9 +75,7 @@ export async function inviteGuest(tx: Tx, event: Event, guest: Recipient): Promi
  */
 export async function readEventUrlForGuest(tx: Tx, event: Event, guest?: Recipient): Promise<string> {
   const rsvp = guest && (await findRsvp(tx, event.id, guest.id))
-  return rsvp && rsvp.status !== 'cancelled'
-    ? rsvpButton(event, guest).link.url
-    : env().siteUrl + paths.event(event.slug)
+  return rsvp && rsvp.status !== 'cancelled' ? invitationUrlOf(event, guest) : env().siteUrl + paths.event(event.slug)
 }
 
 /**
@@ -121,7 +131,7 @@ export async function announcementMail(
     : subscriberFooter('preview')
   const mail = await renderInvitation(event, teaser, {
     subject: t('You’re invited'),
-    answers: [rsvpButton(event, recipient), declineLine(event, recipient)],
+    answers: [await readRsvpButton(db(), event, recipient), declineLine(event, recipient)],
     last: block,
     why,
   })
@@ -129,10 +139,12 @@ export async function announcementMail(
 }
 
 /** The organizer's test copy of the announcement, without personal links. */
-function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
+async function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return renderInvitation(event, teaser, {
     subject: t('[Test] You’re invited'),
-    answers: [{ link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } }],
+    answers: [
+      { link: { label: await readRsvpButtonLabel(db(), event), url: env().siteUrl + paths.event(event.slug) } },
+    ],
     last: { small: t('This is a test. Each subscriber gets a personal button, and a link to unsubscribe.') },
     why: organizerFooter(),
   })

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import { manageRsvpUrl } from '#domains/events/calendar/queries'
-import { declineLine, rsvpButton } from '#domains/events/invitations/mail'
+import { declineLine, readRsvpButton } from '#domains/events/invitations/mail'
 import { haveRsvpsClosedSince, takesNewRsvps } from '#domains/events/invitations/rules'
 import { shouldReceiveAnnouncement } from '#domains/events/invitations/store'
 import { findInvitee, type Invitee, type Recipient, recordInvitation } from '#domains/events/invitations/store-invitees'
@@ -122,7 +122,7 @@ async function messageButtonsFor(event: Event, { invitee, previewsInvitee, to }:
   const offersSeat = (invitee || previewsInvitee) && takesNewRsvps(event, new Date())
   if (!offersSeat) return [await readEventButton(event, to, t('Event details'))]
 
-  return [rsvpButton(event, invitee ?? null), declineLine(event, invitee ?? null)]
+  return [await readRsvpButton(db(), event, invitee ?? null), declineLine(event, invitee ?? null)]
 }
 
 async function messageMail(
