@@ -218,8 +218,8 @@ export const paths = {
     notesRequest: (token: string) => `/api/notes-requests/${encodePart(token)}`,
     checkIn: (eventId: string) => `/api/organize/events/${encodePart(eventId)}/check-in`,
     walkIns: (eventId: string) => `/api/organize/events/${encodePart(eventId)}/walk-ins`,
-    guestsFile: (eventId: string, format?: 'xlsx') =>
-      `/api/organize/events/${encodePart(eventId)}/guests/export${queryString({ format, columns: 'short' })}`,
+    guestsFile: (eventId: string, format?: 'xlsx', show?: string) =>
+      `/api/organize/events/${encodePart(eventId)}/guests/export${queryString({ format, columns: 'short', show })}`,
     stopSeries: (token: string) => `/api/stop-series/${encodePart(token)}`,
     subscription: (token: string) => `/api/subscriptions/${encodePart(token)}`,
     unsubscribe: (token: string) => `/api/unsubscribe/${encodePart(token)}`,

@@ -11,6 +11,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
+  type GuestListFilter,
   type GuestListOptions,
   type GuestSort,
   type GuestsPage,
@@ -208,6 +209,11 @@ function guestTableCaption({ found: count, similar }: GuestsPage, { search, show
     return similar
       ? t('{count, plural, one {# RSVP} other {# RSVPs}} with a name like “{search}”', { count, search })
       : t('{count, plural, one {# RSVP} other {# RSVPs}} with “{search}”', { count, search })
+  return filteredRsvpsText(show, count)
+}
+
+/** Such as “12 RSVPs with a seat”. */
+export function filteredRsvpsText(show: GuestListFilter, count: number): string {
   const captions = {
     all: t('{count, plural, one {# RSVP} other {# RSVPs}}', { count }),
     going: t('{count, plural, one {# RSVP} other {# RSVPs}} with a seat', { count }),

@@ -32,7 +32,7 @@ export const exportGuests = operation({
   tag: 'organizing',
   byToken: true,
   summary:
-    'Exports the guest list of an event as CSV, or as a workbook for Excel. `columns=short` leaves out `status` and `answers`, which repeat other columns.',
+    'Exports the guest list of an event as CSV, or as a workbook for Excel. `columns=short` leaves out `status` and `answers`, which repeat other columns. `show` keeps only the RSVPs of that filter, without walk-ins.',
   params: eventParams,
   query: guestsExportQuery,
   answers: { 200: { files: { 'text/csv': 'text', [excelType]: 'text' } } },

@@ -2,6 +2,7 @@ import type { Claim } from '#domains/board/context/guest-cookie'
 import { getBoard } from '#domains/board/queries'
 import { getWalkIns } from '#domains/events/check-in/queries'
 import { getAllGuests } from '#domains/events/guests/queries'
+import type { GuestListFilter } from '#domains/events/guests/view'
 import { eventEditRefusal, maySeeEmailAddresses } from '#domains/events/policy'
 import { getAllSubscribers } from '#domains/people/subscriptions/queries'
 import type { Actor } from '#lib/auth/actor'
@@ -47,8 +48,9 @@ export async function getGuestListCsv(
   actor: Actor,
   eventId: string,
   columns: GuestColumns = 'all',
+  show: GuestListFilter = 'all',
 ): Promise<Result<{ name: string; text: string }>> {
-  const list = await getGuestListWithWalkIns(actor, eventId)
+  const list = await getGuestListWithWalkIns(actor, eventId, show)
   return list.ok
     ? ok({
         name: `guests-${list.value.slug}.csv`,
@@ -62,8 +64,9 @@ export async function getGuestsWorkbook(
   actor: Actor,
   eventId: string,
   columns: GuestColumns,
+  show: GuestListFilter = 'all',
 ): Promise<Result<{ name: string; bytes: Buffer }>> {
-  const list = await getGuestListWithWalkIns(actor, eventId)
+  const list = await getGuestListWithWalkIns(actor, eventId, show)
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
@@ -71,10 +74,17 @@ export async function getGuestsWorkbook(
   })
 }
 
-async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
+async function getGuestListWithWalkIns(
+  actor: Actor,
+  eventId: string,
+  show: GuestListFilter,
+): Promise<Result<GuestList & { slug: string }>> {
   if (actor.kind === 'member' && !maySeeEmailAddresses(actor)) return eventEditRefusal()
-  const all = await getAllGuests(actor, eventId)
-  return all.ok ? ok({ ...all.value, walkIns: await getWalkIns(actor, eventId) }) : all
+  const all = await getAllGuests(actor, eventId, show)
+  if (!all.ok) return all
+
+  // The filters list RSVPs, and a walk-in has none.
+  return ok({ ...all.value, walkIns: show === 'all' ? await getWalkIns(actor, eventId) : [] })
 }
 
 /** All subscribers as a CSV file, for organizers. */

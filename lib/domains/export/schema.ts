@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { guestListFilters } from '#domains/events/guests/view'
 import { tLater } from '#lib/translation/t'
 
 export const exportFormats = ['md', 'csv', 'json'] as const
@@ -54,4 +55,5 @@ export const excelType = 'application/vnd.openxmlformats-officedocument.spreadsh
 export const guestsExportQuery = z.object({
   format: z.enum(['csv', 'xlsx'], { error: tLater('Choose csv or xlsx.') }).default('csv'),
   columns: z.enum(['all', 'short'], { error: tLater('Choose all or short.') }).default('all'),
+  show: z.enum(guestListFilters, { error: tLater('Choose a filter of the guest list.') }).default('all'),
 })

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { seatGuest } from '#domains/events/guests/commands'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { getGuestListCsv } from '#domains/export/queries'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import { db } from '#lib/db/client'
 import { announce, mailsTo } from '#tests/integration/support/invited-people'
@@ -40,4 +41,14 @@ it('invites to the waitlist', async () => {
   const [mail] = await mailsTo(cy)
   expect(mail?.text).toContain('Join the waitlist')
   expect(mail?.text).not.toContain('Save my seat')
+})
+
+it.each([
+  ['going', ['Ana']],
+  ['waitlisted', ['Bo']],
+  [undefined, ['Ana', 'Bo']],
+] as const)('downloads the guests of the filter %s', async (show, names) => {
+  const { olga, first } = await aFullRoom()
+
+  expect(valued(await getGuestListCsv(olga, first, 'short', show)).text.match(/Ana|Bo/g)).toEqual(names)
 })

@@ -13,7 +13,7 @@ import { db } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
-import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
+import type { GuestListFilter, GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 /** A page of an event's guest list, for organizers. Moderators of a published event get it without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
@@ -25,13 +25,14 @@ export async function getGuests(actor: Actor, eventId: string, query: GuestListO
 export async function getAllGuests(
   actor: Actor,
   eventId: string,
+  show: GuestListFilter = 'all',
 ): Promise<Result<{ slug: string; questions: Question[]; guests: ManagedGuest[] }>> {
   const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
   return ok({
     slug: event.value.slug,
     questions: questionsOf(event.value),
-    guests: await store.listAllGuests(eventId, actor),
+    guests: await store.listAllGuests(eventId, actor, show),
   })
 }
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatEmailRecipients } from '#components/events/guests/format-email-recipients.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
-import { GuestTable } from '#components/events/guests/guest-table.tsx'
+import { filteredRsvpsText, GuestTable } from '#components/events/guests/guest-table.tsx'
 import { InviteeTable } from '#components/events/guests/invitee-table.tsx'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -85,25 +85,33 @@ export async function GuestList({
       {filter}
       <GuestTable {...{ eventId, listQuery, zone, past, seat, pools, addresses }} found={guests} />
       <Pager page={guests.page} pages={guests.pages} href={href} />
-      {addresses ? <GuestDownloads eventId={eventId} rsvps={guests.counts.all} /> : null}
+      {addresses ? <GuestDownloads eventId={eventId} show={show} counts={guests.counts} /> : null}
     </>
   )
 }
 
-async function GuestDownloads({ eventId, rsvps }: { eventId: string; rsvps: number }): Promise<ReactNode> {
-  const copied = rsvps <= maxCopiedAddresses ? await getAllGuests(await currentActor(), eventId) : null
+type DownloadsProps = { eventId: string; show: GuestListOptions['show']; counts: GuestsPage['counts'] }
+
+async function GuestDownloads({ eventId, show, counts }: DownloadsProps): Promise<ReactNode> {
+  const filter = show === 'all' ? undefined : show
+  const copied = counts.all <= maxCopiedAddresses ? await getAllGuests(await currentActor(), eventId) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
 
   return (
     <div className="mt-6 grid justify-items-start gap-4">
       <div className="flex flex-wrap gap-3">
-        <ButtonLink href={paths.api.guestsFile(eventId, 'xlsx')} variant="secondary" size="small" plain>
+        <ButtonLink href={paths.api.guestsFile(eventId, 'xlsx', filter)} variant="secondary" size="small" plain>
           {t('Download for Excel')}
         </ButtonLink>
-        <ButtonLink href={paths.api.guestsFile(eventId)} variant="secondary" size="small" plain>
+        <ButtonLink href={paths.api.guestsFile(eventId, undefined, filter)} variant="secondary" size="small" plain>
           {t('Download CSV')}
         </ButtonLink>
       </div>
+      {filter ? (
+        <p className="text-fine text-muted">
+          {t('In the download: {rsvps}.', { rsvps: filteredRsvpsText(filter, counts[filter]) })}
+        </p>
+      ) : null}
       {going.length > 0 ? (
         <details className="fold w-full">
           <summary>{t('Copy email addresses')}</summary>
