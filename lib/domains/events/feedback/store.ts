@@ -1,5 +1,7 @@
 import { attendanceCount, guestAttended, knownVisits } from '#domains/events/attendance/store'
 import { publishedEvents } from '#domains/events/rules-status'
+import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
+import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { type PendingThanks, thanksWindowMs } from './schema.ts'
@@ -25,8 +27,22 @@ export async function hasStoppedNotes(tx: Tx, eventId: string, email: string): P
   return rows.length > 0
 }
 
-// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, or attended without one.
-const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended}) AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
+/** SQL: whether person `p` is a subscriber who, by RSVP `r`, stayed on the waitlist and didn't come, and still follows the series. */
+const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestAttended} AND p."removedAt" IS NULL
+  AND EXISTS (SELECT FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL)
+  AND p."email" NOT IN ${stoppedEmailsSql(Prisma.sql`r."eventId"`)})`
+
+/** Whether any subscriber waited in vain for a seat at a past event. */
+export async function hasAnyoneWaitedInVain(tx: Tx, eventId: string): Promise<boolean> {
+  const rows = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
+     WHERE r."eventId" = ${eventId}::uuid AND ${waitedInVain} LIMIT 1`
+  return rows.length > 0
+}
+
+// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
+const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${waitedInVain})
+  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
   AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
   AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}
   AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`

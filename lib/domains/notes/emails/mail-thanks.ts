@@ -1,7 +1,15 @@
 import { countAttendance, hasAttended } from '#domains/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#domains/events/feedback/schema'
-import { findGuestForFeedback, hasRated, hasStoppedNotes, markGuestUnthanked } from '#domains/events/feedback/store'
-import type { MailTemplates } from '#domains/mail/payload-and-template-types'
+import {
+  findGuestForFeedback,
+  hasAnyoneWaitedInVain,
+  hasRated,
+  hasStoppedNotes,
+  markGuestUnthanked,
+} from '#domains/events/feedback/store'
+import { readInviteeFooter } from '#domains/events/mail-parts/mail'
+import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
+import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { readEventWithNotes, readTakenBackTexts, wereNotesEmailedBefore } from '#domains/notes/store'
 import { readHiddenWords } from '#domains/notes/topics/store-read'
@@ -23,30 +31,37 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { event, thankedAt } = rsvp
     const came = await hasAttended(db(), rsvpId)
     const seated = rsvp.status === 'going'
-    // People without a seat, such as those on the waitlist, are thanked only if they came.
-    if (!seated && !came) return null
+    const waited = !came && isOnWaitlist(guestState(rsvp, rsvp.person))
+    if (!seated && !came && !waited) return null
+
+    const subscriptionId = await findActiveSubscriptionId(db(), to)
+    const isUnwanted = (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    if (notes?.status !== 'published' || event.status !== 'published' || (await hasStoppedNotes(db(), event.id, to))) {
+    if (notes?.status !== 'published' || event.status !== 'published' || isUnwanted) {
       await markGuestUnthanked(db(), rsvpId)
       return null
     }
+
     const site = await getSite()
+    const alreadySent =
+      thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
+    const hidden = [...(await readHiddenWords(db(), event.id)), ...(await readTakenBackTexts(db(), event.id))]
+    const summary = alreadySent ? [] : [...highlightBlocks(notes.tree, hidden), ...outcomeBlocks(notes.tree, hidden)]
+    const notesLinks = {
+      text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
+      links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
+    }
+
+    // Those who waited go first next time, so only they get the button.
+    const onlyLinks = !waited && (await hasAnyoneWaitedInVain(db(), event.id))
+    const nextEvent = await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to }, { onlyLinks })
+    if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, [...nextEvent, ...summary, notesLinks])
+
     const { siteUrl } = env()
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
     // If attendance was counted but this guest wasn't recorded, they may still have come, so the email asks them.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
-    const alreadySent =
-      thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const nextSteps = [
-      ...(await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to })),
-      {
-        text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
-        links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
-      },
-      feedbackBlock(feedback, { uncounted, rated: await hasRated(db(), rsvpId) }),
-    ]
-    const hidden = [...(await readHiddenWords(db(), event.id)), ...(await readTakenBackTexts(db(), event.id))]
     const title = isolateBidi(event.title)
     const reason = seated
       ? t('You got this email because you had a seat at this event.')
@@ -56,9 +71,11 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       site,
       [
         { text: uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.') },
-        ...(alreadySent ? [] : [...highlightBlocks(notes.tree, hidden), ...outcomeBlocks(notes.tree, hidden)]),
-        ...nextSteps,
-        ...((await findActiveSubscriptionId(db(), to))
+        ...summary,
+        ...nextEvent,
+        notesLinks,
+        feedbackBlock(feedback, { uncounted, rated: await hasRated(db(), rsvpId) }),
+        ...(subscriptionId
           ? []
           : [
               {
@@ -70,6 +87,22 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
     )
   },
+}
+
+/** What a subscriber who stayed on the waitlist gets in place of the thank-you. */
+async function waitedInVainMail(
+  event: { title: string },
+  subscriptionId: string,
+  blocks: MailBlock[],
+): Promise<RenderedMail> {
+  const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
+  const mail = renderMail(
+    t('Notes: {title}', { title: isolateBidi(event.title) }),
+    await getSite(),
+    [{ text: t('You were on the waitlist, and we’re sorry that you didn’t get a seat.') }, ...blocks, block],
+    why,
+  )
+  return { ...mail, headers }
 }
 
 /** Asks for a rating. A guest who gave one still gets the link, since only its page takes comments. */
