@@ -44,7 +44,7 @@ export async function checkInvariants(
     const before = earlier.find(({ id }) => id === event.id)
     checkFeedId(event, before)
     if (event.status === 'draft' || isDeepStrictEqual(before && withoutMeeting(before), withoutMeeting(event))) continue
-    checkSeats(event, before)
+    checkSeats(world, event, before)
     if (event.rsvps.length + event.helpers.length > 0)
       await Promise.all([checkCounts(world, event), checkPages(world, event)])
   }
@@ -95,10 +95,11 @@ function isSeatedAsSpeaker(rsvp: Rsvp, event: StoredEvent, before: StoredEvent |
 }
 
 /** A lower limit costs no one their seat, so a pool can be too full. But then no one may have entered it. */
-function checkSeats(event: StoredEvent, before: StoredEvent | undefined): void {
+function checkSeats(world: World, event: StoredEvent, before: StoredEvent | undefined): void {
   for (const rsvp of event.rsvps) {
     if (isGoing(rsvp) && rsvp.awaitsApproval) throw new Breach('No seat without approval', labelOf(event))
-    if (isSeatedAtDoor(rsvp) || isSeatedAsSpeaker(rsvp, event, before)) continue
+    if (isSeatedAtDoor(rsvp) || isSeatedAsSpeaker(rsvp, event, before) || rsvp.personId === world.mayExceedLimit)
+      continue
     const old = rsvpOf(before, { id: rsvp.personId })
     const held = before && old && old.plusOnes >= rsvp.plusOnes ? poolsHeld(before, old) : []
     for (const pool of poolsHeld(event, rsvp)) {

@@ -284,6 +284,20 @@ const hastyMeeting = inOrder(
   atLatest(inOrder(goingBack.startTooEarly, goingBack.skipTopic, goingBack.returnTopic, goingBack.closeTooEarly)),
 )
 
+/** Seats change hands shortly before the start, and someone waits in vain. */
+const lateSeats = inOrder(
+  time.startWorker,
+  atLatest(inOrder(time.meetingEnds)),
+  organizer.publish,
+  organizer.leaveOneSeat,
+  guests.rush,
+  time.lastHours,
+  guests.giveUpSeat,
+  organizer.seatOverLimit,
+  time.meetingStarts,
+  atLatest(inOrder(guests.giveUpSeat, guests.saveSeat, time.meetingEnds, notes.save, notes.publish)),
+)
+
 /** How the series begins, and what happens then. */
 export type Plan = { settings: { repeat: string }; titles: { series: string; single: string }; steps: Step[] }
 
@@ -326,6 +340,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
       time.meetingStarts,
       atLatest(inOrder(board.propose, leftOpen.holdOnPaper, board.vote, board.strangerJoins)),
     ),
+    lateSeats,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -120,6 +120,7 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
     remindedAt: 0,
     choices: null,
     mayLoosen: null,
+    mayExceedLimit: null,
     organizer,
     people,
     users,

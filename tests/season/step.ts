@@ -114,6 +114,7 @@ export async function advance(world: World, to = 0): Promise<void> {
   world.time = Math.max(to, world.time + stepMs)
   world.choices = null
   world.mayLoosen = null
+  world.mayExceedLimit = null
   await setClock(world.time)
 }
 

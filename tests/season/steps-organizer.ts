@@ -291,6 +291,22 @@ const seat = step('PERSON is given a seat at EVENT', {}, ({ world, person, event
   seatGuest(world.organizer, event.id, person.id),
 )
 
+export const leaveOneSeat = step('EVENT gets one seat, without approval', {}, (scene) =>
+  edit(scene, { separateSeats: false, capacity: 1, approves: false }, { emailInvited: true }),
+)
+
+export const seatOverLimit = step(
+  'Someone who waits is seated at EVENT over the limit',
+  {},
+  async ({ world, event }) => {
+    const rsvp = world.people.map((one) => rsvpOf(event, one)).findLast((one) => one?.status === 'waitlisted')
+    if (!rsvp) return null
+
+    world.mayExceedLimit = rsvp.personId
+    return seatGuest(world.organizer, event.id, rsvp.personId, { overLimit: true })
+  },
+)
+
 const remove = step('PERSON is removed from EVENT', {}, ({ world, person, event }) =>
   removeGuest(world.organizer, event.id, person.id),
 )

@@ -42,6 +42,8 @@ const approach = (words: string, ...hours: number[]) =>
 
 export const lastDay = approach('The next event comes near', 22.5, 22.5, 5.5, 1.5)
 
+export const lastHours = approach('The next event starts within 2 hours', 1.5)
+
 export const joinOpens = step('The next published event starts in 14 minutes', {}, async ({ world }) => {
   const event = world.events.find((one) => one.status === 'published' && !isOver(one))
   return event && !isJoinOpen(event) ? ok(await waitUntil(world, event.startsAt.getTime() - 14 * 60_000)) : null

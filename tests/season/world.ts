@@ -73,6 +73,8 @@ export type World = {
   choices: Choices | null
   /** The event whose privacy the current step may loosen. */
   mayLoosen: string | null
+  /** The person whom the current step may seat over the limit. */
+  mayExceedLimit: string | null
   organizer: Member
   people: Person[]
   /** Everyone: the organizer, the members, guests and others. */

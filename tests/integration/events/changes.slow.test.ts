@@ -168,7 +168,7 @@ it('reports a seat first if an edit overtakes that email', async () => {
   expect(await lastTo(bo)).toMatch(/^You got a seat: Coffee.*You have a seat now.*The title changed/s)
 })
 
-it('ends an offer when the waitlist closes, and withdraws it if that has passed', async () => {
+it('ends an offer 2 hours before the start, and gives the seat if that has passed', async () => {
   const { id, edit, guest, read } = await published({ ...startingIn(8 * hour), capacity: 1 })
   const [ana, bo] = [await guest('Ana'), await guest('Bo')]
   valued(await cancelRsvpAsMember(ana, id))
@@ -177,7 +177,19 @@ it('ends an offer when the waitlist closes, and withdraws it if that has passed'
   expect(Number((await rsvp()).offeredUntil)).toBe(+(await read()).startsAt - 2 * hour)
   await deliver()
   await edit(startingIn(hour))
-  expect(await rsvp()).toMatchObject({ status: 'waitlisted', offeredUntil: null })
+  expect(await rsvp()).toMatchObject({ status: 'going', offeredUntil: null })
+  expect(await lastTo(bo)).not.toContain('We can’t hold the seat')
+})
+
+it('withdraws an offer if the new start has passed', async () => {
+  const { id, edit, guest } = await published({ ...startingIn(8 * hour), capacity: 1 })
+  const [ana, bo] = [await guest('Ana'), await guest('Bo')]
+  valued(await cancelRsvpAsMember(ana, id))
+  await deliver()
+
+  await edit(startingIn(-hour / 4))
+  const rsvp = await db().rsvp.findFirstOrThrow({ where: { personId: bo.id } })
+  expect(rsvp).toMatchObject({ status: 'waitlisted', offeredUntil: null })
   expect(await lastTo(bo)).toContain('We can’t hold the seat')
 })
 

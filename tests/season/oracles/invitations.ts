@@ -9,6 +9,7 @@ import { type Person, rsvpOf, type StoredEvent, type World } from '#tests/season
 export function* invitations({ world, delivered }: Evidence): Iterable<Breach> {
   for (const [person, mail] of delivered) {
     if (mail.kind === 'event-thanks') yield* thankYou(world, mail)
+    if (mail.text.includes('You were on the waitlist')) yield* waitedInVain(world, person, mail)
     yield* approvedTopics(world, mail)
 
     for (const event of world.events.filter((one) => isAbout(mail, one))) {
@@ -39,6 +40,12 @@ function* thankYou(world: World, mail: Mail): Iterable<Breach> {
 
   if (world.events.some((event) => mail.invitedTo.includes(event.id) && event.inviteHeld && !wasAnnounced(event)))
     yield new Breach('Invitations: a thank-you invites no one while the invitation is on hold', tell(mail))
+}
+
+function* waitedInVain(world: World, person: Person, mail: Mail): Iterable<Breach> {
+  const waited = world.events.some((event) => isAbout(mail, event) && rsvpOf(event, person)?.status === 'waitlisted')
+
+  if (!waited || person.unsubscribed) yield new Breach('Invitations: only subscribers who waited go first', tell(mail))
 }
 
 function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterable<Breach> {
