@@ -70,7 +70,7 @@ async function resolveImportTarget(tx: Tx, options: ImportOptions): Promise<Resu
   return ok({
     target: 'guests',
     mode,
-    free: decideSeatStatus(plan, { pool, size: 1 }) === 'going' ? freeSeats(plan, pool) : 0,
+    free: decideSeatStatus(plan, { pool, size: 1 }, now) === 'going' ? freeSeats(plan, pool) : 0,
   })
 }
 
