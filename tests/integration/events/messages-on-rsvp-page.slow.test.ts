@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { previewEditOrStatusChange } from '#domains/events/changes/queries'
 import { cancelEvent, createEvent, editEvent, publishEvent, restoreEvent } from '#domains/events/edit/commands'
 import { queueMessageMails, saveOrSendMessage, takeMessageOffRsvpPage } from '#domains/events/messages/commands'
 import { getMessage, getRsvpPageMessages } from '#domains/events/messages/queries'
@@ -52,6 +53,10 @@ async function anEvening(fields: object = {}) {
     },
     async edit(change: object) {
       valued(await editEvent(olga, id, (await read()).revision, eventBody.parse({ ...typed, ...change })))
+    },
+    async effectsOf(change: object) {
+      const edit = { revision: (await read()).revision, input: eventBody.parse({ ...typed, ...change }) }
+      return valued(await previewEditOrStatusChange(olga, id, { action: 'edit', ...edit })).effects
     },
     subjectsFor: async (guest: Member) => (await getRsvpPageMessages(id, guest.id)).map(({ subject }) => subject),
   }
@@ -107,6 +112,20 @@ it('keeps messages through an edit, but not through a move, even if the event mo
   await evening.edit({ date: inDays(20) })
   await evening.send('Thursday after all')
   expect(await evening.subjectsFor(ana)).toEqual(['Thursday after all'])
+})
+
+it('says before a move which messages leave the RSVP pages', async () => {
+  const evening = await anEvening()
+  await evening.guest('Ana')
+  await evening.send('A draft', { going: true, intent: 'save' })
+  expect(await evening.effectsOf({ startTime: '18:15' })).toEqual([])
+
+  await evening.send('Bring an ID')
+
+  const warning = expect.stringMatching(/Bring an ID.* off the guests’ RSVP pages/)
+  expect(await evening.effectsOf({ startTime: '18:15' })).toEqual([warning])
+  expect(await evening.effectsOf({ place: 'Town library' })).toEqual([warning])
+  expect(await evening.effectsOf({ endTime: '19:30' })).toEqual([])
 })
 
 it('drops messages with a new place, but not with a first one or a link to a map', async () => {

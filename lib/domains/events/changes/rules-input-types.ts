@@ -49,6 +49,8 @@ export type ChangeContext = {
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Sent messages, of which `waiting` emails wait for a limit. */
   waitingMessages: readonly { id: string; subject: string; waiting: number }[]
+  /** The subjects of the sent messages on the guests' RSVP pages. Empty for an event that stays in the past. */
+  rsvpPageSubjects: readonly string[]
   /** Whether the notes are published, so that guests get them after the end. */
   hasNotes: boolean
   /** Which of the event's two places, the old and the new, have saved directions, a door code or a photo. */

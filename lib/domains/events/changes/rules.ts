@@ -80,6 +80,8 @@ export type Consequences = {
   droppedMessages: ChangeContext['waitingMessages']
   /** Whether sent messages leave the guests' RSVP pages, since they may be about the old time or place. */
   clearsRsvpPageMessages: boolean
+  /** The subjects of those messages. */
+  clearedSubjects: readonly string[]
   thanksAt: Date | null
   /**
    * Set if the old place has directions, a door code or a photo, and the new place has none. These are copied to the
@@ -202,6 +204,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
     droppedMessages: hasNewTimeOrPlace || before.status !== after.status ? situation.waitingMessages : [],
     clearsRsvpPageMessages: hasNewTimeOrPlace,
+    clearedSubjects: hasNewTimeOrPlace ? situation.rsvpPageSubjects : [],
     thanksAt: situation.hasNotes && isUpcoming && (opens || +before.overAt !== +after.overAt) ? after.overAt : null,
     place:
       from && to && knownPlaces.includes(from) && !knownPlaces.includes(to)

@@ -26,7 +26,14 @@ export async function readChangeContext(tx: Tx, change: Change, now: Date): Prom
   const isPublished = isPublishedEvent({ status: statusAfterChange(change) })
   type Facts = Pick<
     ChangeContext,
-    'overAt' | 'walkIns' | 'hasAttendance' | 'peopleMet' | 'hasNotes' | 'knownPlaces' | 'webhookKinds'
+    | 'overAt'
+    | 'walkIns'
+    | 'hasAttendance'
+    | 'peopleMet'
+    | 'hasNotes'
+    | 'knownPlaces'
+    | 'webhookKinds'
+    | 'rsvpPageSubjects'
   >
   const [facts] = await tx.$queryRaw<[Facts]>`
     SELECT event_over_at((SELECT e FROM "Event" e WHERE e."id" = ${eventId}::uuid),
@@ -37,6 +44,8 @@ export async function readChangeContext(tx: Tx, change: Change, now: Date): Prom
       EXISTS (SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid AND "status" = 'published') AS "hasNotes",
       ARRAY(SELECT "place" FROM "Venue" WHERE "place" IN (${event.place}, ${row?.place ?? null})
                AND ("directions" <> '' OR "doorCode" IS NOT NULL OR "photoId" IS NOT NULL)) AS "knownPlaces",
+      ARRAY(SELECT "subject" FROM "GuestMessage" WHERE "eventId" = ${eventId}::uuid AND "onRsvpPage"
+               AND ${endsAt > now}::boolean ORDER BY "subject") AS "rsvpPageSubjects",
       ARRAY(SELECT DISTINCT unnest("kinds") FROM "Webhook" WHERE "stoppedAt" IS NULL) AS "webhookKinds"`
   const messages = await tx.guestMessage.findMany({
     where: { eventId, ...scheduled },

@@ -105,7 +105,16 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
     first &&
     summarizeChanges(valuesBeforeEdit(eventAsGuestsLastSawIt(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(
-    ({ deletion, clearsAttendance, reminders, stoppedMessages, droppedMessages, thanksAt, webhook }) => [
+    ({
+      deletion,
+      clearsAttendance,
+      reminders,
+      stoppedMessages,
+      droppedMessages,
+      clearedSubjects,
+      thanksAt,
+      webhook,
+    }) => [
       ...(deletion?.ownText.length
         ? [t('This also deletes what you added to it: {list}.', { list: joinWithAnd(deletion.ownText) })]
         : []),
@@ -119,6 +128,9 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
           'We’ll stop your message “{subject}”, which {count, plural, one {# person hasn’t} other {# people haven’t}} received yet.',
           { subject: isolateBidi(subject), count },
         ),
+      ),
+      ...clearedSubjects.map((subject) =>
+        t('We’ll take your message “{subject}” off the guests’ RSVP pages.', { subject: isolateBidi(subject) }),
       ),
       ...(thanksAt ? [t('The thank-you with the notes goes out after the new end.')] : []),
       ...(webhook ? [t('Your webhooks get a message.')] : []),
