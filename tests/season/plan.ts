@@ -341,6 +341,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
       atLatest(inOrder(board.propose, leftOpen.holdOnPaper, board.vote, board.strangerJoins)),
     ),
     lateSeats,
+    inOrder(time.startWorker, guests.rush, series.meetWeekly),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

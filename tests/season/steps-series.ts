@@ -1,8 +1,10 @@
 import fc from 'fast-check'
 import { POST as futureEventsRoute } from '#app/api/future-events/[token]/route'
 import { POST as undoRoute } from '#app/api/undo-series/[token]/route'
+import { listOccurrences } from '#domains/events/recurrence/store'
 import { getFutureEventsOptions } from '#domains/events/regulars/future-events'
 import { editSeries } from '#domains/events/series/commands'
+import { missingSeriesDatesOf } from '#domains/events/series/commands-create-events'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody } from '#domains/events/series/schema'
 import type { SeriesPrivacy } from '#domains/site/rules-inherited-privacy'
@@ -83,6 +85,12 @@ async function recordBoardVersions(world: World): Promise<void> {
   }
 }
 
+async function checkNoGaps({ seriesId: id }: World): Promise<void> {
+  const series = await db().series.findUniqueOrThrow({ where: { id } })
+  const gaps = missingSeriesDatesOf(series, await listOccurrences(db(), id), new Date(), { fillsGaps: true })
+  if (gaps.length > 0) throw new Breach('Saving a series fills its gaps', gaps.join(', '))
+}
+
 const changeSeries = (words: string, ...changes: Partial<SeriesPrivacy & { repeat: string }>[]) =>
   userStep(words, ['organizer'], { change: fc.constantFrom(...changes) }, async ({ world }, { change }) => {
     const saved = valued(await getEditableSeries(world.organizer, world.seriesId))
@@ -95,6 +103,7 @@ const changeSeries = (words: string, ...changes: Partial<SeriesPrivacy & { repea
     // Twice a month, a month has two events, but a week still has one.
     if (change.repeat) world.weekly = true
     await recordBoardVersions(world)
+    if (edited.ok) await checkNoGaps(world)
     return edited
   })
 
@@ -125,3 +134,5 @@ export const meetTwiceAMonth = changeSeries(
   { repeat: 'first-and-third' },
   { repeat: 'second-and-fourth' },
 )
+
+export const meetWeekly = changeSeries('The series now meets every week', { repeat: 'weekly' })

@@ -7,7 +7,7 @@ import {
 } from '#components/events/edit/event-form-values.ts'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import type { ManagedEvent } from '#domains/events/pages/queries'
-import { monthlyPatternOf, patternOf } from '#domains/events/recurrence/rules'
+import { automaticInviteDays, inviteDaysFor, monthlyPatternOf, patternOf } from '#domains/events/recurrence/rules'
 import { formatSettingNames } from '#domains/events/recurrence/rules-inherited-settings'
 import type { ManagedSeries } from '#domains/events/series/queries'
 import { privacyNames } from '#domains/events/series/rules-privacy'
@@ -32,7 +32,7 @@ export function seriesToFormValues(series: ManagedSeries): FormValues {
     weekday,
     from: series.fromDate ?? series.firstDate,
     until: until ?? '',
-    inviteDays: String(series.inviteDays ?? ''),
+    inviteDays: series.inviteDays === inviteDaysFor(repeat) ? automaticInviteDays : String(series.inviteDays ?? ''),
     ahead: String(series.ahead),
     publishes: String(series.publishes),
     ...privacyToFormValues(series),

@@ -51,7 +51,10 @@ function inviteOptions(): [string, string][] {
 }
 
 export function describeInvitationTiming(values: FormValues): string {
-  const count = inviteDaysOfForm(values)
+  return describeInviteDays(inviteDaysOfForm(values))
+}
+
+export function describeInviteDays(count: number | null): string {
   return count === null
     ? t('Invites no one')
     : t('Invites subscribers {count, plural, one {# day} other {# days}} before', { count })

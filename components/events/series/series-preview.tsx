@@ -5,8 +5,9 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import type { SeriesPlan } from '#domains/events/series/view'
 import { joinWithAnd } from '#lib/text/wording'
-import { formatDay, formatEventTime } from '#lib/time/date-format'
+import { formatDay, formatEventTime, formatMonthAndDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
+import { describeInviteDays } from './series-options.tsx'
 
 type Props = {
   plan: SeriesPlan
@@ -16,7 +17,7 @@ type Props = {
 }
 
 export function SeriesPreview({ plan, again, children }: Props): ReactNode {
-  const { timeZone, dates, goesOn, newStarts, exceptions } = plan
+  const { timeZone, dates, goesOn, gapDays, newInvitation, newStarts, exceptions } = plan
   return (
     <PreviewBeforeSave
       title={again ? t('This has changed. Check it, then save.') : t('Not saved yet. Check the dates first.')}
@@ -35,6 +36,8 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
       </ol>
       {goesOn ? <p>{t('More dates follow.')}</p> : null}
       <div className="mt-2 grid gap-1 empty:hidden">
+        {gapDays.length > 0 ? <p>{describeGapDays(gapDays)}</p> : null}
+        {newInvitation ? <p>{describeInviteDays(newInvitation.inviteDays)}.</p> : null}
         {describeEffectsOnEvents(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
@@ -66,6 +69,13 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
       <div className="mt-3 empty:hidden">{children}</div>
     </PreviewBeforeSave>
   )
+}
+
+function describeGapDays(days: readonly string[]): string {
+  return t('We’ll add {count, plural, one {one event} other {# events}}: {days}.', {
+    count: days.length,
+    days: joinWithAnd(days.map((day) => formatMonthAndDay(new Date(day), 'UTC'))),
+  })
 }
 
 function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {

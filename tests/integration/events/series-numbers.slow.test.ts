@@ -1,14 +1,18 @@
 import { expect, it } from 'vitest'
+import { seriesToFormValues } from '#components/events/series/series-form-values.ts'
+import { takeSeriesBreak } from '#domains/events/breaks/commands'
 import { setOwnRegularStatus } from '#domains/events/regulars/commands'
 import { updateOrganizerCalendars } from '#domains/events/reminders/commands-organizers'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
 import { createMissingEventsOfAllSeries } from '#domains/events/series/commands-create-events'
+import { getSeriesForOrganizer, previewSeriesEdit } from '#domains/events/series/queries'
 import { db } from '#lib/db/client'
 import { numberedDates, threeEvents } from '#tests/integration/support/three-events'
 import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 
 const eventOn = (date: string) => db().event.findFirstOrThrow({ where: { date } })
 const rsvpOn = async (date: string) => valued(await rsvpAsMember(await aMember('Bo'), (await eventOn(date)).id))
@@ -96,3 +100,43 @@ it('keeps the dates of a monthly series that now meets twice, and their places w
   expect(await numberedDates()).toEqual(['#07 01-14', '#08 01-28', '#09 02-11', '#10 02-25', '#11 03-11'])
   expect((await eventOn('2099-02-11')).id).toBe(second)
 })
+
+it('previews and fills the gaps of a series that becomes weekly, except for a break and a skipped date', async () => {
+  const { olga, id, editAll } = await threeEvents()
+  valued(await skipSeriesDate(olga, id, '2099-02-12'))
+  valued(await takeSeriesBreak(olga, id, { from: '2099-01-10', backOn: '2099-02-10' }))
+  await rsvpOn('2099-04-09')
+
+  const plan = valued(await previewSeriesEdit(olga, id, seriesInput({ repeat: 'weekly' })))
+  await editAll({ repeat: 'weekly' })
+
+  expect(plan.dates).toHaveLength(3)
+  expect(plan.gapDays.map((day) => day.slice(5)).join(' ')).toBe('01-01 02-19 02-26 03-05 03-19 03-26 04-02')
+  expect((await numberedDates()).join(', ')).toBe(
+    '#07 01-01, #08 01-08, #09 02-19, #10 02-26, #11 03-05, #12 03-12, #13 03-19, #14 03-26, #15 04-02, #16 04-09',
+  )
+})
+
+it('fills gaps among the next 26 dates only, and the hourly job adds none', async () => {
+  const { editAll } = await threeEvents({ ahead: '8' })
+
+  await editAll({ repeat: 'weekly' })
+  await createMissingEventsOfAllSeries()
+
+  expect((await numberedDates()).slice(25)).toEqual(['#32 06-25', '#33 07-09', '#34 08-13'])
+})
+
+it.each([
+  ['14', 'automatic', { inviteDays: 5 }],
+  ['7', '7', null],
+  ['', '', null],
+])(
+  'shows a monthly invitation of “%s” days as “%s”, and previews it for a weekly rhythm',
+  async (saved, shown, expected) => {
+    const { olga, id } = await threeEvents({ inviteDays: saved })
+    expect(seriesToFormValues(valued(await getSeriesForOrganizer(olga, id))).inviteDays).toBe(shown)
+
+    const plan = valued(await previewSeriesEdit(olga, id, seriesInput({ repeat: 'weekly', inviteDays: shown })))
+    expect(plan.newInvitation).toEqual(expected)
+  },
+)

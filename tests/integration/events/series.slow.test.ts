@@ -455,7 +455,7 @@ it('numbers events in the order of their dates', async () => {
   expect(await titlesOf(id)).toBe('07 08 09')
   expect(await read(first)).toMatchObject({ title: 'Coffee Chat #08', ownFields: ['date'] })
   valued(await edit({ repeat: 'weekly' }))
-  expect(await titlesOf(id)).toBe('07 08 09 10 11')
+  expect(await titlesOf(id)).toBe('07 08 09 10 11 12 13 14 15 16 17')
   expect(await titlesOf((await aSeriesAtPier()).id)).toBe('39 39 39')
 })
 

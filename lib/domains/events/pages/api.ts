@@ -223,6 +223,13 @@ const editableSeries = z.strictObject({
 const seriesPlan = z.strictObject({
   timeZone: z.string(),
   dates: z.array(z.strictObject({ startsAt: time, endsAt: time })),
+  gapDays: z
+    .array(z.iso.date())
+    .describe('The days of new events that come before an existing one. They may go beyond `dates`.'),
+  newInvitation: z
+    .strictObject({ inviteDays: z.int().nullable() })
+    .nullable()
+    .describe('Set if the edit changes `inviteDays`.'),
   goesOn: z.boolean(),
   changed: count,
   removed: count,

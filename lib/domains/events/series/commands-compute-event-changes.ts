@@ -62,6 +62,8 @@ export type SeriesChanges = {
   /** The events that remain after the edit, with their new `seriesDate`, start and end. */
   events: store.Occurrence[]
   skipped: string[]
+  /** The days of new events that come before an existing one. */
+  gapDays: string[]
   /** Deletions of events whose period has no date under the edited recurrence rule. */
   removed: Change[]
   /** Skips of events whose new date is in the series' break. */
@@ -77,6 +79,7 @@ export const emptySeriesChanges = (): SeriesChanges => ({
   changes: [],
   events: [],
   skipped: [],
+  gapDays: [],
   removed: [],
   intoBreak: [],
   kept: 0,
@@ -148,12 +151,16 @@ export async function computeSeriesEventChanges(
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
   const edited = { ...series, ...next, skipped: plan.skipped }
+  const days = missingSeriesDatesOf(edited, plan.events, now, { fillsGaps: true })
   const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
     changes: plan.changes,
     removed: [...plan.removed, ...plan.intoBreak].map(({ event }) => event.id),
-    days: missingSeriesDatesOf(edited, plan.events, now),
+    days,
   })
-  return ok({ ...plan, changes })
+  const gapDays = days.filter((day) =>
+    plan.events.some((event) => !isSkippedOrCanceled(event) && event.seriesDate > day),
+  )
+  return ok({ ...plan, changes, gapDays })
 }
 
 /** An event that Skip refuses moves like any other, since an edit cancels nothing. */

@@ -23,8 +23,8 @@ import { saveDatePrivacy } from './store-privacy.ts'
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
 /**
- * `fillsGaps` also adds the dates before the last existing one, beyond `ahead`: those that a shorter break frees, or the second
- * dates of a series that was monthly.
+ * `fillsGaps` also adds the dates before the last existing one, beyond `ahead`: those that a shorter break frees, or that a new
+ * rhythm brings. Added later, they would be numbered out of order, because a number that was emailed doesn't change silently.
  */
 type Options = { fillsGaps?: boolean }
 

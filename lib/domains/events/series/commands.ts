@@ -85,7 +85,7 @@ export async function editSeries(
       ...intoBreak,
       ...(await planReturnFromBreak(tx, edited, now)),
     ])
-    await tellChatsOfNewDates(tx, await createMissingSeriesEvents(tx, edited, now))
+    await tellChatsOfNewDates(tx, await createMissingSeriesEvents(tx, edited, now, { fillsGaps: true }))
 
     await setSeriesOwnerIfNone(tx, id, actor)
     await startDueAnnouncements(tx, { seriesId: id })

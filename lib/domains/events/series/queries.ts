@@ -151,8 +151,8 @@ export async function previewSeriesEdit(
   const now = new Date()
   const plan = series ? await computeSeriesEventChanges(db(), series, next.value, now) : ok(emptySeriesChanges())
   if (!plan.ok) return plan
-  const { changes, events, skipped, removed, intoBreak, kept, exceptions } = plan.value
-  const { timeZone, ahead } = next.value
+  const { changes, events, skipped, removed, intoBreak, kept, exceptions, gapDays } = plan.value
+  const { timeZone, ahead, inviteDays = null } = next.value
   const dates: SeriesPlan['dates'] = []
   for (const day of upcomingDays(next.value, now)) {
     // During a break without an end, the preview shows the dates that Resume brings.
@@ -168,6 +168,8 @@ export async function previewSeriesEdit(
     timeZone,
     dates: dates.slice(0, ahead).sort((one, other) => (one.startsAt < other.startsAt ? -1 : 1)),
     goesOn: dates.length > ahead,
+    gapDays,
+    newInvitation: series && series.inviteDays !== inviteDays ? { inviteDays } : null,
     changed: countChangedEvents(plan.value),
     removed: removed.length + intoBreak.length,
     kept,

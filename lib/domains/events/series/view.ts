@@ -14,6 +14,10 @@ export type SeriesPlan = {
   dates: { startsAt: string; endsAt: string }[]
   /** Whether the series continues after the listed `dates`. */
   goesOn: boolean
+  /** The days of new events that come before an existing one. They may go beyond `dates`. */
+  gapDays: string[]
+  /** Set if the edit changes how many days ahead subscribers are invited. */
+  newInvitation: { inviteDays: number | null } | null
   /**
    * `changed` counts the events that change. Of those that no longer fit the rule, `removed` are deleted and `kept`
    * stay. `emails` counts the people who get an email.
