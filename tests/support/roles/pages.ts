@@ -23,6 +23,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
   '(site)/resources/item/[slug]/page.tsx': { cells: '200', at: ({ resource }) => `/resources/item/roles-${resource}` },
   'organize/links/page.tsx': organizer(organizersOnly, '/organize/links'),
   '(site)/go/page.tsx': { cells: '307', at: () => '/go?to=tea' },
+  '(site)/next/page.tsx': { cells: '307', at: () => '/next' },
   '(site)/conduct/page.tsx': { cells: '200', at: () => '/conduct' },
   '(site)/events/page.tsx': { cells: '200', at: () => '/events' },
   '(site)/events/[slug]/page.tsx': { cells: '200', at: ({ event }) => `/events/${event.slug}` },

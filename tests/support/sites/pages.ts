@@ -71,6 +71,7 @@ export const sitePages: Readonly<Record<string, Seen>> = {
   },
   'organize/links/page.tsx': { by: ['organizer'], at: () => [paths.organizeBrokenLinks()] },
   '(site)/go/page.tsx': { by: ['visitor'], at: () => [paths.named('Distributed systems')] },
+  '(site)/next/page.tsx': { by: ['visitor'], at: () => ['/next'] },
   '(site)/conduct/page.tsx': { by: ['visitor'], at: () => [paths.conduct()] },
   '(site)/privacy/page.tsx': { by: ['visitor'], at: () => [paths.privacy()] },
   '(site)/b/page.tsx': { by: ['visitor'], at: () => [paths.findBoard()] },
