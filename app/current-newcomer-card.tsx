@@ -19,7 +19,14 @@ export async function CurrentNewcomerCard({ sameSeriesAs }: { sameSeriesAs?: str
   if (!offer) return null
 
   if (offer.kind === 'seat')
-    return <NewcomerCardWithEvent introduction={introduction} event={offer.event} readerZone={timeZoneOfActor(actor)} />
+    return (
+      <NewcomerCardWithEvent
+        introduction={introduction}
+        event={offer.event}
+        withSeat={offer.withSeat}
+        readerZone={timeZoneOfActor(actor)}
+      />
+    )
 
   return (
     <NewcomerCardWithoutEvent

@@ -1,7 +1,6 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
-import type { ReactNode } from 'react'
-import { currentNextEvent } from '#app/current-next-event'
+import { cache, type ReactNode } from 'react'
 import { nextEventLinkPreviewOf } from '#app/link-preview-metadata'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
@@ -25,7 +24,7 @@ import { getIsOnBreak } from '#domains/events/breaks/queries'
 import { getUpcomingEventsAfter } from '#domains/events/lists/queries'
 import { coverWithoutEvent } from '#domains/events/pictures/view'
 import { getJoinOption } from '#domains/events/rsvp/join-option'
-import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
+import { getWhatIsNext } from '#domains/events/rsvp/queries-what-is-next'
 import { getLatestMeetings } from '#domains/notes/queries-list'
 import { getIsSubscribed } from '#domains/people/subscriptions/queries'
 import { getSiteTextsWithResolvedLinks } from '#domains/resources/mentions/queries'
@@ -39,27 +38,33 @@ import { paths } from '#lib/paths'
 import { zoneName } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
-export async function generateMetadata(): Promise<Metadata> {
-  const [site, next] = await Promise.all([currentSiteWithIntroduction(), currentNextEvent()])
+// Cached, because metadata and page both need it.
+const readWhatIsNext = cache(async () => getWhatIsNext(await currentActor(), await currentCookies()))
 
-  return { alternates: { canonical: paths.home() }, ...nextEventLinkPreviewOf(site, next, site.introduction) }
+export async function generateMetadata(): Promise<Metadata> {
+  const [site, next] = await Promise.all([currentSiteWithIntroduction(), readWhatIsNext()])
+
+  return {
+    alternates: { canonical: paths.home() },
+    ...nextEventLinkPreviewOf(site, next?.event ?? null, site.introduction),
+  }
 }
 
 export default async function HomePage(): Promise<ReactNode> {
   const actor = await currentActor()
-  const [site, next, recent, subscribed] = await Promise.all([
+  const [site, whatIsNext, recent, subscribed] = await Promise.all([
     currentSite(),
-    currentNextEvent(),
+    readWhatIsNext(),
     getLatestMeetings(),
     getIsSubscribed(actor),
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
 
-  const [gathering, later, waiting, remembered, texts] = await Promise.all([
+  const { event: next = null, remembered = null, withSeat = null } = whatIsNext ?? {}
+  const [gathering, later, waiting, texts] = await Promise.all([
     next && getTopicsAndGuests(actor, next.id),
     next ? getUpcomingEventsAfter(next, 3) : [],
     next ? getCarryOverTopicTitles(next.id) : [],
-    next && getRememberedSeat(actor, await currentCookies(), next.id),
     next ? null : getSiteTextsWithResolvedLinks(actor),
   ])
   const board = gathering?.board ?? null
@@ -80,7 +85,7 @@ export default async function HomePage(): Promise<ReactNode> {
         figure={
           next && gathering ? (
             <NextEvent event={next} site={site} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
-              <NextEventButtons next={next} state={state} later={later} board={board} join={join} />
+              <NextEventButtons next={next} state={state} withSeat={withSeat} board={board} join={join} />
             </NextEvent>
           ) : (
             <NoNextEvent site={site} isOnBreak={await getIsOnBreak()}>

@@ -8,14 +8,19 @@ import { t } from '#lib/translation/t'
 import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
 import { noNextEventHeading } from './next-event.tsx'
-import { RsvpFormButton } from './next-event-buttons.tsx'
+import { RsvpFormButtons } from './next-event-buttons.tsx'
 import { placeName } from './place-name.ts'
 
 // The card at the end of the pages that strangers land on. It says what the group is, and how to come.
 
-type WithEventProps = { introduction: string; event: EventPageView; readerZone: string | null }
+type WithEventProps = {
+  introduction: string
+  event: EventPageView
+  withSeat: EventPageView | null
+  readerZone: string | null
+}
 
-export function NewcomerCardWithEvent({ introduction, event, readerZone }: WithEventProps): ReactNode {
+export function NewcomerCardWithEvent({ introduction, event, withSeat, readerZone }: WithEventProps): ReactNode {
   return (
     <Frame cover={event} heading={t('Pull up a chair')} introduction={introduction}>
       <div className="newcomer-event">
@@ -28,7 +33,9 @@ export function NewcomerCardWithEvent({ introduction, event, readerZone }: WithE
             <bdi>{placeName(event)}</bdi>
           </DateTimeRow>
         </div>
-        <RsvpFormButton event={event} />
+        <div className="newcomer-buttons">
+          <RsvpFormButtons event={event} withSeat={withSeat} />
+        </div>
       </div>
     </Frame>
   )

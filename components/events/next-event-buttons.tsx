@@ -2,21 +2,18 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import { isActiveRsvp, type RsvpState } from '#domains/events/rules-guest-state'
-import { isFull, offersWaitlist, seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
+import { seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView, EventView } from '#domains/events/view'
 import { paths } from '#lib/paths'
-import { formatMonthAndDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { BoardLink, type BoardState } from './board-link.tsx'
 import { JoinNow } from './join-now.tsx'
-
-/** Formats an event's date as "January 14". */
-const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
+import { datedSeatOfferLabel, takesViewersRsvp } from './seat-offer.ts'
 
 type Props = {
   next: EventPageView
   state: RsvpState | undefined
-  later: readonly EventView[]
+  withSeat: EventView | null
   board: BoardState
   join: JoinOption | null
 }
@@ -30,31 +27,25 @@ export function NextEventButtons(props: Props): ReactNode {
   )
 }
 
-function ButtonsBeforeMeeting({ next, state, later, board }: Props): ReactNode {
+function ButtonsBeforeMeeting({ next, state, withSeat, board }: Props): ReactNode {
   if (board?.live) return <BoardLink slug={next.slug} board={board} />
   if (isActiveRsvp(state)) return <ButtonLink href={paths.rsvpForm(next.slug)}>{t('View my RSVP')}</ButtonLink>
 
-  const free = takesViewersRsvp(next) && offersWaitlist(next) ? later.find((event) => !isFull(event)) : undefined
-  if (!free) return <RsvpFormButton event={next} />
+  return <RsvpFormButtons event={next} withSeat={withSeat} />
+}
+
+/** Leads someone without an RSVP to the event's form, and first to that of `withSeat` if there is one. */
+export function RsvpFormButtons({ event, withSeat }: { event: EventPageView; withSeat: EventView | null }): ReactNode {
+  const takesRsvp = takesViewersRsvp(event)
+  const href = paths.rsvpForm(event.slug)
+  if (!withSeat) return <ButtonLink href={href}>{takesRsvp ? seatOfferLabel(event) : t('Event details')}</ButtonLink>
 
   return (
     <>
-      <ButtonLink href={paths.rsvpForm(free.slug)}>
-        {t('Save a seat for {day}', { day: shortEventDay(free) })}
-      </ButtonLink>
-      <ButtonLink href={paths.rsvpForm(next.slug)} variant="secondary">
-        {t('Join the waitlist for {day}', { day: shortEventDay(next) })}
+      <ButtonLink href={paths.rsvpForm(withSeat.slug)}>{datedSeatOfferLabel(withSeat)}</ButtonLink>
+      <ButtonLink href={href} variant="secondary">
+        {takesRsvp ? datedSeatOfferLabel(event) : t('Event details')}
       </ButtonLink>
     </>
   )
-}
-
-/** Moderators need no seat. */
-const takesViewersRsvp = ({ moderates, rsvpsClosed }: EventPageView): boolean => !moderates && !rsvpsClosed
-
-/** Leads someone without an RSVP to the event's form. */
-export function RsvpFormButton({ event }: { event: EventPageView }): ReactNode {
-  const label = takesViewersRsvp(event) ? seatOfferLabel(event) : t('Event details')
-
-  return <ButtonLink href={paths.rsvpForm(event.slug)}>{label}</ButtonLink>
 }

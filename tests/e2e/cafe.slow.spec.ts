@@ -368,6 +368,7 @@ async function closeTheHour() {
   await keepScreen(olga.phone, '26 moderator in the closing round')
   await keepScreen(dana.phone, '27 guest has a takeaway')
   await expect(button(dana.phone, 'Email me the notes')).toBeHidden()
+  await expect(dana.phone.getByRole('link', { name: /^Save a seat for March/ })).toBeVisible()
   await expect(fay.phone.getByLabel('Your email address')).toHaveValue(fay.email)
 
   await test.step('Chen answers for the last topic, while Hana’s note stays where it is', answerForLastTopic)

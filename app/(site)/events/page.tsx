@@ -74,7 +74,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
           <NextEventButtons
             next={next}
             state={next.mine?.state ?? remembered?.state}
-            later={[]}
+            withSeat={null}
             board={board}
             join={join}
           />

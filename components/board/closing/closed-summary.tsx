@@ -22,6 +22,7 @@ import { wasClosedInMeeting } from './closed-board.ts'
 import { ClosingRound } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
+import { NextSeatOffer } from './next-seat-offer.tsx'
 import { TimeSpent } from './time-spent.tsx'
 import { TopicGroup } from './topic-group.tsx'
 
@@ -39,7 +40,7 @@ function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
 
 /** The closed board: the closing round, and beside it the summary. `children` offers the notes by email. */
 export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode {
-  const { next } = useBoardEvent()
+  const { next, nextSeat } = useBoardEvent()
   const { isEarly, wasHeld } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
   return (
@@ -49,7 +50,11 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
         </p>
       ) : null}
-      <ClosingRound wasHeld={wasHeld} notesOffer={wasHeld ? children : null} />
+      <ClosingRound
+        wasHeld={wasHeld}
+        seatOffer={wasHeld && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
+        notesOffer={wasHeld ? children : null}
+      />
       <div className="closed-side">
         <TimeSpent />
         <div className="board-folds">

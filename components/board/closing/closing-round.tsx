@@ -19,10 +19,10 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
-type Props = { wasHeld: boolean; notesOffer?: ReactNode }
+type Props = { wasHeld: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
 
 /** The closing round on the café table: a pile of questions, and after it the viewer's own sentences. */
-export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
+export function ClosingRound({ wasHeld, seatOffer, notesOffer }: Props): ReactNode {
   const mayWrite = useMayWriteTakeaway() && wasHeld
   const hasTakeaways = useBoard(({ view }) => Boolean(view.closing?.length))
   const pile = usePile(mayWrite)
@@ -43,6 +43,7 @@ export function ClosingRound({ wasHeld, notesOffer }: Props): ReactNode {
         {mayWrite || hasTakeaways ? null : <h2 className="stage-title heading-tight">{t('This board is closed.')}</h2>}
         {wasHeld ? <WhyNoTakeaway /> : null}
         {notesOffer ? <NotesOffer isFolded={isAsking}>{notesOffer}</NotesOffer> : null}
+        {seatOffer}
         <TakeawayList includesOwn={!isDone} />
       </div>
     </section>

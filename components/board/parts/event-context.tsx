@@ -21,6 +21,8 @@ export type BoardEvent = {
   mode?: NonNullable<Meeting['mode']>
   /** The next event, with its date and time formatted for display. */
   next?: { slug: string; title: string; startsAt: string; timeZone: string; when: string; isSameSeries: boolean } | null
+  /** The event at which the closed board offers this viewer a seat, and the words on that button. */
+  nextSeat?: { slug: string; title: string; isSameSeries: boolean; label: string } | null
   joinAddress: string | null
   /** The link to the video call. Null if this viewer may not see it. */
   callUrl?: string | null

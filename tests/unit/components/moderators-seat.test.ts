@@ -48,7 +48,7 @@ const offers = {
     createElement(NextEventButtons, {
       next: event(change),
       state: event(change).mine?.state,
-      later: [],
+      withSeat: null,
       board: null,
       join: null,
     }),

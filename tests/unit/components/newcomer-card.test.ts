@@ -12,7 +12,12 @@ const event = {
 } as EventPageView
 
 const withEvent = (change: Partial<EventPageView>) =>
-  createElement(NewcomerCardWithEvent, { introduction, event: { ...event, ...change }, readerZone: null })
+  createElement(NewcomerCardWithEvent, {
+    introduction,
+    event: { ...event, ...change },
+    withSeat: null,
+    readerZone: null,
+  })
 const withoutEvent = (isOnBreak: boolean, subscribed: boolean | null) =>
   createElement(NewcomerCardWithoutEvent, { introduction, accent: null, isOnBreak, subscribed })
 

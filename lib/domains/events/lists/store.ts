@@ -283,13 +283,26 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
   return row ? toEventPageView(row) : null
 }
 
-/** The next published event, or the one that is running. With `sameSeriesAs`, the dates of that event's series come first. */
-export async function readNextEvent(personId: string | null, sameSeriesAs?: string): Promise<EventPageView | null> {
+export type NextEventScope = {
+  /** The id of an event. The dates of its series come first. */
+  sameSeriesAs?: string | undefined
+  /** The id of the event that just took place. It is left out, even if it was held early, as are events that have started. */
+  after?: string
+}
+
+/** The published events that are running or to come, soonest first. */
+export async function listNextEvents(
+  personId: string | null,
+  { sameSeriesAs, after }: NextEventScope,
+  limit: number,
+): Promise<EventPageView[]> {
   const seriesFirst = sameSeriesAs ? Prisma.sql`event_shares_series(e, ${sameSeriesAs}::uuid) DESC,` : Prisma.empty
-  const [row] = await db().$queryRaw<PageRow[]>`
-    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp())
-     ORDER BY ${seriesFirst} e."startsAt", e."id" LIMIT 1`
-  return row ? toEventPageView(row) : null
+  const isLater = after ? Prisma.sql`AND e."id" <> ${after}::uuid AND e."startsAt" > clock_timestamp()` : Prisma.empty
+  // The limit is part of the text, so that the prepared plan knows it.
+  const found = await db().$queryRaw<PageRow[]>`
+    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp()) ${isLater}
+     ORDER BY ${seriesFirst} e."startsAt", e."id" LIMIT ${Prisma.raw(String(limit))}`
+  return found.map(toEventPageView)
 }
 
 /** A person’s RSVPs to events that are not over, soonest first. */

@@ -59,7 +59,8 @@ type EventRow = NonNullable<Awaited<ReturnType<typeof findEvent>>>
  * @param sameSeriesAs - the id of an event. If its series has an upcoming date, that is the result.
  */
 export async function getNextEvent(actor: Actor, sameSeriesAs?: string): Promise<EventPageView | null> {
-  return rows.readNextEvent(actor.kind === 'member' ? actor.id : null, sameSeriesAs)
+  const [next] = await rows.listNextEvents(actor.kind === 'member' ? actor.id : null, { sameSeriesAs }, 1)
+  return next ?? null
 }
 
 /** An event with the actor's RSVP; null if it does not exist or the actor may not see it. */

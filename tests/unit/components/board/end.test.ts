@@ -175,3 +175,12 @@ it('names the table that discussed a topic', () => {
   const named = act(split, by('mo'), { type: 'name-table', table: 1, name: 'Online' })
   expect(wordsOf(shownTo('ana', closed(named), TimeSpent, {}))).toContain('Tea Table 1: Online')
 })
+
+it('offers a seat right after the questions, and names an event outside the series', () => {
+  const seat = { slug: 'papers', title: 'Papers', label: 'Save a seat for May 7' }
+  const page = (isSameSeries: boolean) => shownTo('ana', closed(), ClosedPage, { nextSeat: { ...seat, isSameSeries } })
+
+  expect(wordsOf(page(false))).toMatch(/takeaway\?.*Save a seat for May 7 Papers.*All topics and notes/)
+  expect(page(true)).toContain('href="/events/papers#rsvp"')
+  expect(page(true)).not.toContain('Papers')
+})

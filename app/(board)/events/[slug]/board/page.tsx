@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { loadNextForBoard } from '#app/load-next-for-board'
 import { Board } from '#components/board/board.tsx'
 import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.tsx'
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
@@ -14,7 +15,6 @@ import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import { seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
 import { getActionsForBoard } from '#domains/notes/action-items/action-items'
-import { getNextEventSlugAndTime } from '#domains/notes/emails/email-requests'
 import { isNoteTaker } from '#domains/notes/queries-edit-permission'
 import { getFrequentTopics } from '#domains/notes/topics/queries-similar-topics'
 import { currentSite } from '#domains/site/cached-settings'
@@ -88,13 +88,13 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     writesNotes,
   }
   const { idea, all, said, draft } = await searchParams
-  const [earlier, frequent, site, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
+  const [site, cookies] = await Promise.all([currentSite(), currentCookies()])
+  const [earlier, frequent, callUrl, joinPath, whatIsNext, formDraft, actions] = await Promise.all([
     getEarlierTopicsForLoadedBoard(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(event.id) : [],
-    currentSite(),
     getMeetingUrl(actor, event.id),
     getMyMeetingLinkPath(actor, event),
-    getNextEventSlugAndTime(event.id),
+    loadNextForBoard(actor, cookies, event, site.hourCycle),
     currentFormDraft('notes-request', draft),
     view.stage === 'closed' ? [] : getActionsForBoard(event),
   ])
@@ -108,7 +108,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         id: event.id,
         slug,
         ...meeting,
-        next,
+        ...whatIsNext,
         logoUrl,
         seatOffer: event.rsvpsClosed ? null : seatOfferLabel(event),
         callUrl: joinPath ?? seat?.joinPath ?? callUrl,
