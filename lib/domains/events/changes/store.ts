@@ -44,8 +44,7 @@ export async function readChangeContext(tx: Tx, change: Change, now: Date): Prom
       EXISTS (SELECT 1 FROM "Notes" WHERE "eventId" = ${eventId}::uuid AND "status" = 'published') AS "hasNotes",
       ARRAY(SELECT "place" FROM "Venue" WHERE "place" IN (${event.place}, ${row?.place ?? null})
                AND ("directions" <> '' OR "doorCode" IS NOT NULL OR "photoId" IS NOT NULL)) AS "knownPlaces",
-      ARRAY(SELECT "subject" FROM "GuestMessage" WHERE "eventId" = ${eventId}::uuid AND "onRsvpPage"
-               AND ${endsAt > now}::boolean ORDER BY "subject") AS "rsvpPageSubjects",
+      ARRAY(SELECT "subject" FROM "GuestMessage" WHERE "eventId" = ${eventId}::uuid AND "onRsvpPage" ORDER BY "subject") AS "rsvpPageSubjects",
       ARRAY(SELECT DISTINCT unnest("kinds") FROM "Webhook" WHERE "stoppedAt" IS NULL) AS "webhookKinds"`
   const messages = await tx.guestMessage.findMany({
     where: { eventId, ...scheduled },
@@ -55,6 +54,7 @@ export async function readChangeContext(tx: Tx, change: Change, now: Date): Prom
   return {
     ...facts,
     now,
+    rsvpPageSubjects: now < facts.overAt ? facts.rsvpPageSubjects : [],
     messages,
     waitingMessages: await listWaitingMessages(tx, eventId),
     guests: await listActiveRsvps(tx, eventId),
