@@ -104,6 +104,7 @@ const actionLabels = perLanguage(
     'link-check-started': tIn('audit log', 'started a check for dead links'),
     'link-check-stopped': tIn('audit log', 'stopped a check for dead links'),
     'address-declined': tIn('audit log', 'dismissed a link from a board'),
+    'regular-ended': tIn('audit log', 'stopped saving seats for'),
     'name-hidden': tIn('audit log', 'hid the name'),
     'name-restored': tIn('audit log', 'unhid the name'),
     'report-saved': tIn('audit log', 'saved a report'),

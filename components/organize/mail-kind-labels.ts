@@ -15,6 +15,7 @@ const mailKindLabels = perLanguage(
     'rsvp-link': t('Link to an RSVP'),
     'rsvp-confirmed': t('Calendar invite'),
     'series-booked': t('A seat every time'),
+    'regular-ended': t('Still want a seat every time?'),
     'rsvp-waitlisted': t('On the waitlist'),
     'rsvp-seated': t('Seat from the waitlist'),
     'seat-offered': t('Offer of a seat'),

@@ -85,6 +85,7 @@ const successMessages = perLanguage(() => ({
   'check-started': t('We’re checking the links.'),
   'check-stopped': t('Stopped.'),
   'set-aside': t('Dismissed. We won’t suggest it again.'),
+  'regular-ended': t('We’ve stopped saving them seats in that series.'),
   'name-hidden': t('Name hidden. Others see “Someone” instead.'),
   'name-shown': t('Everyone can see the name again.'),
   forgotten: t('Their data is erased. We’re sending them one last email.'),

@@ -105,6 +105,7 @@ export type AuditActions = {
   'link-check-started': { subject: 'library' }
   'link-check-stopped': { subject: 'library' }
   'address-declined': { subject: 'library' }
+  'regular-ended': { subject: 'person' }
   'name-hidden': { subject: 'person' }
   'name-restored': { subject: 'person' }
   'report-saved': { subject: 'report'; detail: { state: 'open' | 'closed' } }

@@ -8,6 +8,7 @@ export type TokenPurpose =
   | 'join'
   | 'future-events'
   | 'undo-series'
+  | 'rejoin-series'
   | 'still-meeting'
   | 'sign-in'
   | 'address-from'

@@ -14,11 +14,13 @@ import { queueMessageMails } from '#domains/events/messages/commands'
 import { messageMails } from '#domains/events/messages/mail'
 import { listHeldMailsToNewGuests } from '#domains/events/messages/store-waiting'
 import { seatRegulars } from '#domains/events/regulars/commands'
+import { regularMails } from '#domains/events/regulars/mail'
 import { sendDueInvitationsAndReminders } from '#domains/events/reminders/commands'
 import { reminderMails } from '#domains/events/reminders/mail'
 import { organizerMails } from '#domains/events/reminders/mail-organizers'
 import { roleHolderMails } from '#domains/events/reminders/mail-role-holders'
 import { eventRoleMails } from '#domains/events/roles/mail'
+import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
 import { resendInvitationsToNewEmail } from '#domains/events/rsvp/commands-resend-invitations'
 import { eventMails, seatConfirmationTemplates } from '#domains/events/rsvp/mail'
 import { seriesMails } from '#domains/events/rsvp/mail-series-booked'
@@ -66,6 +68,7 @@ export const mailTemplates: MailTemplates = {
   ...alertMails,
   ...eventMails,
   ...seriesMails,
+  ...regularMails,
   ...quietSeriesMails,
   ...changeMails,
   ...invitedMails,
@@ -105,7 +108,8 @@ export const workers: Workers = {
   'ask-approval': () => queueApprovalMails(),
   // Both look for quiet series first, since either may be the first job to run after downtime.
   'extend-series': () => updateSeriesActivity().then(createMissingEventsOfAllSeries),
-  'remind-guests': () => updateSeriesActivity().then(sendDueInvitationsAndReminders),
+  // Regulars who have left go before the invitations, since they keep each seat that they are told of.
+  'remind-guests': () => updateSeriesActivity().then(endRegularsWhoLeft).then(sendDueInvitationsAndReminders),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'tell-chats': (parts) => queueChatDeliveries(parts),
   'send-webhook': ({ deliveryId }, attempt) => deliverWebhookMessage(deliveryId, attempt),

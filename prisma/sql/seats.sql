@@ -7,3 +7,13 @@ BEGIN
 END $$;
 CREATE TRIGGER seat_changed AFTER DELETE OR UPDATE OF "status", "generation", "cameAt" ON "Rsvp"
   FOR EACH ROW EXECUTE FUNCTION seat_changed();
+
+-- Records when a guest got their seat, whichever command gave it.
+CREATE FUNCTION set_status_since() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  NEW."statusSince" := clock_timestamp();
+  RETURN NEW;
+END $$;
+CREATE TRIGGER set_status_since BEFORE UPDATE OF "status", "mode" ON "Rsvp" FOR EACH ROW
+  WHEN (OLD."status" <> NEW."status" OR coalesce(OLD."mode", 'in-person') <> coalesce(NEW."mode", 'in-person'))
+  EXECUTE FUNCTION set_status_since();

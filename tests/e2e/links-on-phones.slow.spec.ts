@@ -35,6 +35,7 @@ const buttonsOfPages: Record<string, string[]> = {
   'still-meeting': ['main [value=carry-on]', 'main [value=take-break]'],
   subscribe: ['main .button'],
   'undo-series': ['main .button'],
+  'rejoin-series': ['main .button'],
   unsubscribe: ['main .button'],
 }
 

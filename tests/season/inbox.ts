@@ -107,6 +107,7 @@ const linkKinds = [
   'seat',
   'invitation',
   'undo-series',
+  'rejoin-series',
   'unsubscribe',
   'subscribe',
   'notes-request',

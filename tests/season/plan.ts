@@ -19,6 +19,7 @@ import * as notes from '#tests/season/steps-notes'
 import * as oneVoter from '#tests/season/steps-one-voter'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
+import * as regulars from '#tests/season/steps-regulars'
 import * as series from '#tests/season/steps-series'
 import * as shownNames from '#tests/season/steps-shown-names'
 import * as stranger from '#tests/season/steps-stranger'
@@ -342,6 +343,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     ),
     lateSeats,
     inOrder(time.startWorker, guests.rush, series.meetWeekly),
+    inOrder(time.startWorker, regulars.unsubscribeAndUndo, regulars.endByOrganizer),
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -7,6 +7,7 @@ import { volunteerForRole } from '#domains/events/roles/commands'
 import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
 import { runRsvpLinkAction } from '#domains/events/rsvp/commands-link-actions'
 import { acceptInvitation } from '#domains/events/rsvp/invitation'
+import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
 import { rsvpActionBody, type SeatMode } from '#domains/events/schema'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#domains/people/account/email-change'
 import { createSession } from '#domains/people/person/store'
@@ -159,7 +160,7 @@ const objectToChange = step(
 
 export async function setSubscription(person: Person, to: 'on' | 'off') {
   const token = to === 'off' && lastToken(person.inbox, 'unsubscribe')
-  const done = await (token ? unsubscribe(token) : setOwnSubscription(person, to))
+  const done = await (token ? unsubscribe(token, regularSeats) : setOwnSubscription(person, to))
   if (done.ok) person.unsubscribed = to === 'off'
   return done
 }

@@ -6,6 +6,7 @@ import { getBoard } from '#domains/board/queries'
 import { getCarryOverTopicsForRsvp } from '#domains/board/queries-carry-over'
 import { findSeatOfMeetingLink, getMeetingLinkPageData } from '#domains/events/meeting-links/meeting-links'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
+import { getRejoinPageData } from '#domains/events/regulars/rejoin-link'
 import { getInvitation } from '#domains/events/rsvp/invitation'
 import { getUndoSeriesPageData } from '#domains/events/rsvp/undo-series-booking'
 import { getJoinDetailsByRsvpLink } from '#domains/events/venue/venue'
@@ -47,6 +48,7 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
   },
   feedback: ({ token }) => getFeedbackPageData(visitor, token),
   'undo-series': ({ token }) => getUndoSeriesPageData(token),
+  'rejoin-series': ({ token }) => getRejoinPageData(token),
   j: ({ token }) => getMeetingLinkPageData(visitor, token),
   seat: async ({ token, event }, user) => {
     await openSeatLink(user, token)

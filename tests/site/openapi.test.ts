@@ -24,6 +24,7 @@ const needSecret = new Set([
   'confirmNotesLink',
   'chooseFutureEvents',
   'undoSeries',
+  'rejoinSeries',
   'stopSeries',
   'answerQuietSeries',
   'declineInvitation',

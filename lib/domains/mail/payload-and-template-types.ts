@@ -77,6 +77,7 @@ export type MailPayloads = {
   'series-changed': { parts: MailPart[] }
   /** Tells someone that a link of theirs made them a regular, and lets them undo it. */
   'series-booked': { seriesId: string; personId: string; bookedAt: string }
+  'regular-ended': { seriesId: string; personId: string }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
   /** Reminds an event's organizers and role holders without a seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }

@@ -50,6 +50,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'invitation-changed': ['discarded-after-local-mode'],
   'series-changed': [],
   'series-booked': [],
+  'regular-ended': [],
   'event-reminder': [],
   'role-reminder': [],
   'organizer-invited': ['discarded-after-local-mode'],

@@ -44,6 +44,18 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
   { what: t('The series you’re counted in for by default, and since when.'), columns: ['SeriesRegular.*'] },
   {
     what: t(
+      'Since when you have each seat. If you’re counted in by default and your seat stays empty twice in a row while people wait, we stop saving you one, and email you.',
+    ),
+    columns: ['Rsvp.statusSince'],
+  },
+  {
+    what: t(
+      'The series you were counted in for when you unsubscribed, so that you can undo it. We keep this as long as your subscription.',
+    ),
+    columns: ['Subscription.wasRegularOf'],
+  },
+  {
+    what: t(
       'The series whose emails you stopped, since when, and whether you were counted in by default. Without an account, we keep this as long as your subscription.',
     ),
     columns: ['StoppedSeries.*'],

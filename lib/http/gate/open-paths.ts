@@ -62,6 +62,7 @@ const withOwnSecret = [
   ...['/still-meeting/*', '/api/still-meeting/*'],
   ...['/subscribe/*', '/api/subscriptions/*'],
   ...['/undo-series/*', '/api/undo-series/*'],
+  ...['/rejoin-series/*', '/api/rejoin-series/*'],
   ...['/unsubscribe/*', '/api/unsubscribe/*', '/api/stop-series/*'],
   '/seat/*',
   '/calendar/*/events.ics',

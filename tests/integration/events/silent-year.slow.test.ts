@@ -1,4 +1,5 @@
 import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
+import { setCheckIn } from '#domains/events/attendance/store'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
 import { answerStillMeeting } from '#domains/events/breaks/commands-quiet'
 import { getIsOnBreak, getQuietSeries } from '#domains/events/breaks/queries'
@@ -6,6 +7,10 @@ import { answerStillMeetingByLink, getStillMeetingPage } from '#domains/events/b
 import { unpublishEvent } from '#domains/events/edit/commands'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
 import { setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { getRejoinPageData, rejoinSeriesByLink } from '#domains/events/regulars/rejoin-link'
+import { isRegular } from '#domains/events/regulars/store'
+import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
+import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { endSeries } from '#domains/events/series/commands-end'
 import { createBoardIfMissing } from '#domains/events/store-create-board'
@@ -346,4 +351,114 @@ it('refuses the link of another series, and shows the question only to organizer
 
   expect(codeOf(await answerStillMeetingByLink(token.replace(id, other.id), 'take-break'))).toBe('bad-link')
   expect(await getQuietSeries(regular)).toEqual([])
+})
+
+/** Two series with two seats. Ana and Bo are regulars of both, and Cy waits. Only the first has check-ins, always of Bo. */
+async function twoFullRooms() {
+  await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
+  const olga = await aMember('Olga', 'organizer')
+  const [ana, bo, cy] = [await aMember('Ana'), await aMember('Bo'), await aMember('Cy')]
+  const aRoom = async (title: string) => {
+    const { id } = valued(await createSeries(olga, seriesInput({ ...typed, title, capacity: '2', ahead: '4' })))
+    for (const regular of [ana, bo]) valued(await setOwnRegularStatus(regular, id, 'on'))
+    await runDueJobs()
+    const events = await db().event.findMany({ where: { seriesId: id }, orderBy: { date: 'asc' } })
+    for (const event of events) valued(await rsvpAsMember(cy, event.id))
+    return { id, events }
+  }
+  const counted = await aRoom('Counted #01')
+  const uncounted = await aRoom('Uncounted #01')
+  for (const { id, startsAt } of counted.events) await setCheckIn(db(), id, bo.id, startsAt)
+
+  return { olga, ana, bo, cy, counted, uncounted, eventId: counted.events[1]?.id ?? '' }
+}
+
+it('frees the seat of a regular who has left a full room, and keeps everyone where no one is checked in', async () => {
+  const { ana, cy, counted, uncounted } = await twoFullRooms()
+  const seatsOf = async ({ id: personId }: Member) => {
+    const where = {
+      seriesId: counted.id,
+      date: { gt: '2031-03' },
+      rsvps: { some: { personId, status: 'going' as const } },
+    }
+    return (await db().event.findMany({ where })).map(({ date }) => date)
+  }
+  const questions = async () => (await mailbox(ana.email)).filter(({ subject }) => subject.startsWith('Still want'))
+  await waitUntil('2031-02-14')
+  expect(await db().seriesRegular.count()).toBe(4)
+
+  // Ana was told of March. Two workers decide at once.
+  await db().rsvp.updateMany({ where: { event: { date: '2031-03-13' } }, data: { invitationDue: false, sequence: 0 } })
+  await setClock(Date.parse('2031-02-15T12:00:00Z'))
+  await Promise.all([endRegularsWhoLeft(), endRegularsWhoLeft()])
+  await runSchedule()
+  expect([await seatsOf(ana), await seatsOf(cy)]).toEqual([['2031-03-13'], ['2031-04-10']])
+  expect(await questions()).toMatchObject([
+    { text: expect.stringContaining('You keep your seat for Thursday, March 13') },
+  ])
+
+  const token = tokenIn((await questions())[0], 'rejoin-series')
+  expect(await getRejoinPageData(token)).toEqual({ name: 'Counted', isRegular: false })
+  expect(codeOf(await rejoinSeriesByLink(token.replace(counted.id, uncounted.id)))).toBe('bad-link')
+  for (const _press of [1, 2]) valued(await rejoinSeriesByLink(token))
+  await waitUntil('2031-03-17')
+  expect(await db().seriesRegular.count()).toBe(4)
+
+  await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
+  expect(codeOf(await rejoinSeriesByLink(token))).toBe('bad-link')
+}, 300_000)
+
+type Rooms = Awaited<ReturnType<typeof twoFullRooms>>
+
+it.each<[string, boolean, (rooms: Rooms) => Promise<unknown>]>([
+  ['nothing excuses them', false, async () => null],
+  ['they said yes', true, () => db().rsvp.updateMany({ data: { keptAt: new Date() } })],
+  ['they rated', true, () => db().rsvp.updateMany({ data: { rating: 4 } })],
+  [
+    'they had a role',
+    true,
+    ({ ana, eventId }) => db().eventRole.create({ data: { eventId, personId: ana.id, role: 'host' } }),
+  ],
+  [
+    'a date was canceled',
+    true,
+    ({ eventId: id }) => db().event.update({ where: { id }, data: { status: 'cancelled' } }),
+  ],
+  [
+    'people waited only for seats online',
+    true,
+    async ({ cy }) => {
+      await db().event.updateMany({ data: { mode: 'hybrid', separateSeats: true, onlineSeats: 1 } })
+      await db().rsvp.updateMany({ where: { personId: cy.id }, data: { mode: 'online' } })
+    },
+  ],
+  [
+    'they got their seat on the last day',
+    true,
+    async ({ ana, cy, eventId }) => {
+      for (const guest of [cy, ana]) valued(await cancelRsvpAsMember(guest, eventId))
+      for (const guest of [ana, cy]) valued(await undoCancelAsMember(guest, eventId))
+    },
+  ],
+  [
+    'their RSVPs were imported after the first date',
+    true,
+    () => db().$executeRaw`UPDATE "Rsvp" SET "statusSince" = DEFAULT`,
+  ],
+  [
+    'they were an organizer',
+    true,
+    async ({ olga, ana }) => {
+      for (const role of ['organizer', 'member'] as const) valued(await setRole(olga, { personId: ana.id, role }))
+    },
+  ],
+])('after two empty seats, if %s, a regular stays: %s', async (_, stays, change) => {
+  const rooms = await twoFullRooms()
+  await setClock(Date.parse('2031-02-13T12:00:00Z'))
+  await change(rooms)
+
+  await setClock(Date.parse('2031-02-16T12:00:00Z'))
+  await workers['remind-guests']({}, { attempt: 1, last: false })
+
+  expect(await isRegular(db(), rooms.counted.id, rooms.ana.id)).toBe(stays)
 })

@@ -13,10 +13,17 @@ import {
   setOwnSeriesStopped,
   setSeriesStoppedByLink,
 } from '#domains/events/rsvp/stop-series'
+import { getRegularStateOfLink, regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
 import { createSeries } from '#domains/events/series/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
-import { removeSubscriber, setOwnSubscription, unsubscribe } from '#domains/people/subscriptions/commands'
-import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
+import {
+  applySubscriptionLinkAction,
+  removeSubscriber,
+  setOwnSubscription,
+  unsubscribe,
+} from '#domains/people/subscriptions/commands'
+import { getUnsubscribePageData, makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
+import { hasUnsubscribed } from '#domains/people/subscriptions/store'
 import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
 import { seedEmptySite } from '#domains/sample/seed'
 import type { Member } from '#lib/auth/actor'
@@ -153,6 +160,59 @@ it('ends being a regular, and keeps only the seat that they were told of, until 
   valued(await setOwnRegularStatus(ana, call.id, 'on'))
   expect(await db().stoppedSeries.count()).toBe(0)
 })
+
+type Seat = { eventId: string; personId: string }
+
+it.each<[string, (seat: Seat) => Promise<unknown>]>([
+  ['a role', (seat) => db().eventRole.create({ data: { ...seat, role: 'host' } })],
+  ['moderating', (data) => db().eventModerator.create({ data })],
+  ['a plus-one', (where) => db().rsvp.updateMany({ where, data: { plusOnes: 1 } })],
+  ['an answer', (where) => db().rsvp.updateMany({ where, data: { answers: [{ question: 'Lunch?', answer: 'Yes' }] } })],
+  ['a calendar invite', (where) => db().rsvp.updateMany({ where, data: { sequence: 0 } })],
+  ['no invitation to come', (where) => db().rsvp.updateMany({ where, data: { invitationDue: false } })],
+  [
+    'a cancellation',
+    (where) => db().rsvp.updateMany({ where, data: { status: 'cancelled', cancelledAt: new Date() } }),
+  ],
+])('keeps a regular’s later RSVP with %s', async (_, act) => {
+  const { ana, call, stop } = await twoSeries()
+  valued(await setOwnRegularStatus(ana, call.id, 'on'))
+  await runDueJobs()
+  await act({ eventId: call.second, personId: ana.id })
+
+  valued(await setOwnSeriesStopped(ana, stop))
+
+  expect(await db().rsvp.count()).toBe(2)
+})
+
+it.each(['subscriber', 'past guest'])(
+  'ends being a regular by the unsubscribe link of a %s, until Undo',
+  async (who) => {
+    const { ana, call, papers } = await twoSeries()
+    const member = who === 'subscriber' ? ana : await aMember('Bo')
+    const { email } = member
+    const subscription = await db().subscription.findUnique({ where: { email } })
+    const token = makeUnsubscribeToken((subscription ?? member).id)
+    const counts = async () => [await db().seriesRegular.count(), await db().rsvp.count()]
+    for (const { id } of [call, papers]) valued(await setOwnRegularStatus(member, id, 'on'))
+    await runDueJobs()
+    expect(await getRegularStateOfLink({ state: 'subscribed', email })).toBe('regular')
+
+    for (const _press of [1, 2]) valued(await unsubscribe(token, regularSeats))
+    const ended = { state: 'ended', email, undo: true } as const
+    expect(await counts()).toEqual([0, 2])
+    expect([await getUnsubscribePageData(token), await getRegularStateOfLink(ended)]).toEqual([ended, 'ended'])
+
+    for (const _press of [1, 2]) valued(await applySubscriptionLinkAction(token, 'undo', regularSeats))
+    await runDueJobs()
+    expect(await counts()).toEqual([2, 4])
+    expect(await db().subscription.findUnique({ where: { email } })).toEqual(subscription)
+    expect(await hasUnsubscribed(db(), email)).toBe(false)
+
+    valued(await setOwnSubscription(member, 'off'))
+    expect(await counts()).toEqual([2, 4])
+  },
+)
 
 it.each(['before', 'after'])('sends notes only to those who came, if stopped %s they are queued', async (when) => {
   const { olga, ana, call, stop } = await twoSeries()

@@ -26,8 +26,9 @@ const otherColumns: Record<string, string> = {
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',
   Series: 'lookedAfterAt',
+  Subscription: 'wasRegularOf',
   Event: 'monthKey summaryTree inviteTopics inviteNoticeAt inviteWebhookAt',
-  Rsvp: `freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
+  Rsvp: `statusSince freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
     rating comment participantId`,
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode
     codeNumber lot paperVoters speakerId deputyId deputyAt lastAt currentTopicId timeboxId timeboxNumber timeboxLengthMs

@@ -52,6 +52,7 @@ export function tokenIn(
     | 'unsubscribe'
     | 'feedback'
     | 'undo-series'
+    | 'rejoin-series'
     | 'still-meeting'
     | 'notes-request'
     | 'offer',

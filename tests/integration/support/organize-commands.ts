@@ -24,6 +24,7 @@ import { setReminderEnabled } from '#domains/events/reminders/commands'
 import { addWithRowOfTalk } from '#domains/events/roles/commands-with'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#domains/events/roles/moderators'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#domains/events/roles/volunteer-offers'
+import { endRegularAsOrganizer } from '#domains/events/rsvp/commands-end-regular'
 import { type EventInput, eventBody } from '#domains/events/schema'
 import {
   createSeries,
@@ -255,6 +256,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await aSeries()
     const run = (actor: Actor) => endSeries(actor, id, { after: '2099-06-30', reason: 'A break.' })
     return { run, act: 'series-ended', subjectId: id, again: 'ok' }
+  },
+  endRegularAsOrganizer: async () => {
+    const regular = { seriesId: (await aSeries()).id, personId: (await aMember('Reg')).id }
+    await db().seriesRegular.create({ data: regular })
+    const run = (actor: Actor) => endRegularAsOrganizer(actor, regular)
+    return { run, act: 'regular-ended', subjectId: regular.personId, again: 'ok' }
   },
   takeSeriesBreak: async () => {
     const { id } = await aSeries()

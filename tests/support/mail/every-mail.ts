@@ -189,6 +189,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'SeriesRegular', regular)
     return [{ to, payload: { ...regular, bookedAt: new Date().toISOString() } }]
   },
+  'regular-ended': async ({ site, world }) => {
+    const personId = randomUUID()
+    const to = emailOf(personId)
+    await insert(site, 'Person', { id: personId, email: to, name: 'A role' })
+    return [{ to, payload: { seriesId: world.series, personId } }]
+  },
   'series-quiet': async (scene) => {
     await scene.site.client.query('UPDATE "Series" SET "quietSince" = now() WHERE "id" = $1', [scene.world.series])
     return [{ to: (await newOrganizer(scene)).to, payload: { seriesId: scene.world.series } }]

@@ -368,6 +368,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ unknown }) => ({ id: unknown }),
   },
+  'organize/people/[id]/actions.ts endRegular': {
+    cells: organizersOnly,
+    send: ({ bystander: { id }, series }) => ({ personId: id, seriesId: series }),
+  },
   'organize/people/[id]/actions.ts changeName': {
     cells: organizersOnly,
     send: ({ bystander: { id } }) => ({ personId: id, name: 'hidden' }),

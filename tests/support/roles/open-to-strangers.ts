@@ -25,6 +25,7 @@ export const openToStrangers: ReadonlySet<string> = new Set(
    (account)/subscribe/[token]/page.tsx api/subscriptions/[token]/route.ts
    (account)/still-meeting/[token]/page.tsx api/still-meeting/[token]/route.ts
    (account)/undo-series/[token]/page.tsx api/undo-series/[token]/route.ts
+   (account)/rejoin-series/[token]/page.tsx api/rejoin-series/[token]/route.ts
    (account)/unsubscribe/[token]/page.tsx api/unsubscribe/[token]/route.ts api/stop-series/[token]/route.ts
    seat/[token]/route.ts calendar/[token]/events.ics/route.ts
    api/mail/inbound/route.ts api/mail/inbound/mime/route.ts api/metrics/route.ts`.split(/\s+/),

@@ -310,6 +310,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
     send: () => ({ answer: 'carry-on' }),
   },
   'POST api/undo-series/[token]/route.ts': { ...all('/api/undo-series/nonsense', 'bad-link'), send: () => ({}) },
+  'POST api/rejoin-series/[token]/route.ts': { ...all('/api/rejoin-series/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/future-events/[token]/route.ts': {
     ...all('/api/future-events/nonsense', 'bad-link'),
     send: () => ({ choice: 'invitations' }),

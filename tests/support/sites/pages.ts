@@ -176,6 +176,7 @@ export const unseen: Readonly<Record<string, string>> = {
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
   '(account)/still-meeting/[token]/page.tsx': 'its link comes when a series falls quiet',
   '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
+  '(account)/rejoin-series/[token]/page.tsx': 'its link comes when a regular has left',
   'organize/subscribers/page.tsx': 'it only redirects, which people.slow.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }

@@ -5,6 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { StopSeriesList } from '#components/people/subscriptions/stop-series-list.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
 import { getStoppableSeriesOfLink } from '#domains/events/rsvp/stop-series'
+import { getRegularStateOfLink } from '#domains/events/rsvp/unsubscribe-regular'
 import { getUnsubscribePageData } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { currentFormDraft } from '#lib/http/current-request'
@@ -32,7 +33,7 @@ export default async function UnsubscribePage({
   return (
     <Page width="narrow">
       <PageHeader title={t('Invitations to future events')} kicker={site.name} />
-      <UnsubscribeCard token={token} link={link} failure={draft?.failure} />
+      <UnsubscribeCard token={token} link={link} regular={await getRegularStateOfLink(link)} failure={draft?.failure} />
       <StopSeriesList series={series} action={paths.api.stopSeries(token)} />
     </Page>
   )

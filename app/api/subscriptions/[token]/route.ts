@@ -1,3 +1,4 @@
+import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
 import { answerSubscription } from '#domains/people/api'
 import { applySubscriptionLinkAction } from '#domains/people/subscriptions/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
@@ -12,7 +13,7 @@ export const POST = handleForm(
   answerSubscription,
   { name: 'subscription-link', back: ({ token }, { action }) => subscriptionPagePath(token, action) },
   async ({ params, body }) => {
-    const done = await applySubscriptionLinkAction(params.token, body.action)
+    const done = await applySubscriptionLinkAction(params.token, body.action, regularSeats)
     return done.ok ? ok({ to: subscriptionPagePath(params.token, body.action), json: { done: body.action } }) : done
   },
 )

@@ -4,6 +4,8 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
+import { endRegularBody } from '#domains/events/regulars/schema'
+import { endRegularAsOrganizer } from '#domains/events/rsvp/commands-end-regular'
 import { blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { setRole } from '#domains/people/commands'
 import { setPersonTags } from '#domains/people/manage/commands-person-tags'
@@ -100,5 +102,13 @@ export async function removeSubscription(_before: FormState, form: FormData): Pr
   return runForm(form, subscriberIdBody, {
     command: (actor, { id }) => removeSubscriber(actor, id),
     done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
+  })
+}
+
+/** Stops saving a person a seat at every event of a series. */
+export async function endRegular(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, endRegularBody, {
+    command: endRegularAsOrganizer,
+    done: ({ personId }) => redirectWithConfirmation(paths.organizePerson(personId), 'regular-ended'),
   })
 }

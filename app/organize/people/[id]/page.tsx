@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { SeriesOfRegular } from '#components/events/series/series-of-regular.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { HideNameForm } from '#components/organize/hide-name-form.tsx'
@@ -17,6 +18,7 @@ import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { getSeriesOfRegular } from '#domains/events/regulars/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import { getPersonForOrganizer } from '#domains/organize/queries-people'
 import type { ManagedPerson } from '#domains/people/manage/view'
@@ -26,7 +28,7 @@ import { isMembersOnly } from '#domains/site/view'
 import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
-import { changeName, changeRole, changeTags, remove, removeSubscription, stepDown } from './actions.ts'
+import { changeName, changeRole, changeTags, endRegular, remove, removeSubscription, stepDown } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: person'), robots: { index: false } })
 
@@ -93,6 +95,7 @@ export default async function PersonPage({
           <UpcomingRsvps rsvps={rsvps} own={false} />
         </Section>
       ) : null}
+      <SeriesOfRegular personId={id} series={await getSeriesOfRegular(actor, id)} end={endRegular} />
       {past.length > 0 ? (
         <Section title={t('Past events')}>
           <ul className="grid gap-3">

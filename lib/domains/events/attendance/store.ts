@@ -119,11 +119,14 @@ export async function countAttendanceSoFar(tx: Tx, eventId: string): Promise<num
   return row?.came ?? null
 }
 
+/** SQL: `hasAttended` for the RSVP `r`. */
+export const guestIsCounted: Prisma.Sql = Prisma.sql`(${guestAttended} OR EXISTS (
+  SELECT FROM "Participant" a WHERE a."boardId" = r."eventId" AND a."id" = r."participantId" AND ${attendedAsGuest}))`
+
 /** Whether the attendance counts this guest, also as a board's guest in their browser. That proves too little for a list. */
 export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
   const found = await tx.$queryRaw<unknown[]>`
-    SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND (${guestAttended} OR EXISTS (
-      SELECT FROM "Participant" a WHERE a."boardId" = r."eventId" AND a."id" = r."participantId" AND ${attendedAsGuest}))`
+    SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestIsCounted}`
   return found.length > 0
 }
 

@@ -52,3 +52,18 @@ export const undoSeries = operation({
   answers: { 200: z.strictObject({}) },
   refusals: { 404: ['bad-link'] },
 })
+
+export const rejoinSeries = operation({
+  method: 'POST',
+  path: '/api/rejoin-series/{token}',
+  tag: 'events',
+  access: 'link-holders',
+  summary:
+    'Gives a former regular a seat at every event of a series again. The token comes from the email “Still want a seat every time?”, and works for 90 days.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: z.object({}),
+  examples: [{}],
+  answers: { 200: z.strictObject({}) },
+  refusals: { 404: ['bad-link', 'no-such-series'] },
+})

@@ -7,3 +7,5 @@ export const stopSeriesBody = z.object({
   action: z.enum(['stop', 'undo'], { error: tLater('Use one of the buttons.') }),
 })
 export type StopSeriesInput = z.output<typeof stopSeriesBody>
+
+export const endRegularBody = z.object({ seriesId: id, personId: id })

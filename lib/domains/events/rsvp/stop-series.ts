@@ -1,20 +1,18 @@
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import { addRegularAndSeats, type Proof, readProofOf } from '#domains/events/regulars/commands'
 import type { StopSeriesInput } from '#domains/events/regulars/schema'
-import { isRegular, listUpcomingEventIds, removeRegular } from '#domains/events/regulars/store'
+import { isRegular } from '#domains/events/regulars/store'
 import { invalidLinkError, noSuchSeries } from '#domains/events/rules'
-import { lockSeats } from '#domains/events/seats-and-waitlist/store'
-import { findRsvp } from '#domains/events/store'
 import { mayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
 import { getUnsubscribePageData, type UnsubscribeLink } from '#domains/people/subscriptions/queries'
 import type { Actor } from '#lib/auth/actor'
-import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { db, type Tx, transaction } from '#lib/db/client'
 import { type Person, Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { ok, type Result, signInFirst } from '#lib/result'
-import { deleteLockedRsvp } from './commands-delete.ts'
+import { endBeingRegular } from './commands-end-regular.ts'
 
 // Stopping the emails of one series, on the unsubscribe page or in a member's settings.
 
@@ -96,25 +94,8 @@ async function stopEmails(tx: Tx, { seriesId, email }: Choice, person: Person | 
 
   const wasRegular = person !== null && (await isRegular(tx, seriesId, person.id))
   await tx.stoppedSeries.createMany({ data: [{ seriesId, email, wasRegular }], skipDuplicates: true })
-  if (!person) return ok(null)
-
-  await removeRegular(tx, seriesId, person.id)
-  // Locking in id order avoids deadlocks.
-  const eventIds = await listUpcomingEventIds(tx, seriesId, await readDatabaseTime(tx))
-  for (const eventId of eventIds.sort()) await deleteUnannouncedSeat(tx, eventId, person.id)
+  if (person) await endBeingRegular(tx, person.id, [seriesId])
   return ok(null)
-}
-
-/** A regular gets seats long before their emails, which would still come. A seat that they have acted on stays. */
-async function deleteUnannouncedSeat(tx: Tx, eventId: string, personId: string): Promise<void> {
-  const seats = await lockSeats(tx, eventId)
-  const rsvp = seats && (await findRsvp(tx, eventId, personId))
-  if (!rsvp?.invitationDue || rsvp.sequence >= 0 || rsvp.status === 'cancelled' || !seats) return
-
-  const where = { eventId, personId }
-  const hasRole = (await tx.eventRole.count({ where })) + (await tx.eventModerator.count({ where })) > 0
-  const hasAnswers = Array.isArray(rsvp.answers) && rsvp.answers.length > 0
-  if (!hasRole && !hasAnswers && rsvp.plusOnes === 0) await deleteLockedRsvp(tx, rsvp, seats.now)
 }
 
 async function undoStop(tx: Tx, choice: Choice, person: Person | null, proof: Proof): Promise<Result<null>> {

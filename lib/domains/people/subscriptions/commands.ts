@@ -7,6 +7,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import type { Person } from '#lib/db/generated/client'
 import { findRequestContext } from '#lib/http/request-context'
 import { enqueueJob } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
@@ -47,10 +48,20 @@ export async function subscribeConfirmedEmail(
   if (subscriptionId) await enqueueJob(tx, 'invite-subscriber', { subscriptionId })
 }
 
+/** How a later domain ends and restores being a regular. The person is locked. `end` returns the ids of their series. */
+export type RegularSeats = {
+  end: (tx: Tx, person: Person) => Promise<string[]>
+  restore: (tx: Tx, person: Person, seriesIds: string[]) => Promise<void>
+}
+
 /** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */
-export async function applySubscriptionLinkAction(text: string, action: SubscriptionAction): Promise<Result<null>> {
+export async function applySubscriptionLinkAction(
+  text: string,
+  action: SubscriptionAction,
+  regularSeats?: RegularSeats,
+): Promise<Result<null>> {
   if (action === 'confirm') return confirmSubscription(text)
-  return action === 'undo' ? undoUnsubscribe(text) : unsubscribe(text)
+  return action === 'undo' ? undoUnsubscribe(text, regularSeats) : unsubscribe(text, regularSeats)
 }
 
 /** Confirms a subscription request. Signs no one in and creates no account. */
@@ -82,27 +93,49 @@ function idFromUnsubscribeToken(text: string): string | null {
   return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null
 }
 
+/** Locks the account and the subscription behind an unsubscribe link, in that order. Either may be missing. */
+async function lockRecipient(tx: Tx, id: string) {
+  const guest = await lockPerson(tx, id)
+  if (guest) return { person: guest, subscription: await store.findOptOutOfRegular(tx, guest.email) }
+
+  const found = await store.findSubscription(id, tx)
+  const person = found && (await lockExistingPerson(tx, found.email))
+  return { person, subscription: await store.lockSubscription(tx, id) }
+}
+
 /** Ends a subscription by its unsubscribe token. Idempotent, and succeeds even if the subscription was deleted. */
-export async function unsubscribe(text: string): Promise<Result<null>> {
+export async function unsubscribe(text: string, regularSeats?: RegularSeats): Promise<Result<null>> {
   const id = idFromUnsubscribeToken(text)
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
-    const recipient = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
-    if (recipient) await store.optOutOfEmails(tx, recipient.email, now)
+    const { person, subscription } = await lockRecipient(tx, id)
+    const email = (subscription ?? person)?.email
+    if (!email) return ok(null)
+
+    const seriesIds = person && regularSeats ? await regularSeats.end(tx, person) : []
+    await store.optOutOfEmails(tx, email, now)
+    if (seriesIds.length > 0)
+      await tx.subscription.update({ where: { email }, data: { wasRegularOf: { push: seriesIds } } })
     return ok(null)
   })
 }
 
-async function undoUnsubscribe(text: string): Promise<Result<null>> {
+async function undoUnsubscribe(text: string, regularSeats?: RegularSeats): Promise<Result<null>> {
   const id = idFromUnsubscribeToken(text)
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
-    const subscription = await store.lockSubscription(tx, id)
+    const { person, subscription } = await lockRecipient(tx, id)
+    if (person && !subscription && !(await store.hasUnsubscribed(tx, person.email))) return ok(null)
     if (subscription?.endedAt === null) return ok(null)
     if (!subscription || !canUndoUnsubscribe(subscription, await readDatabaseTime(tx)))
       return fail('conflict', 'undo-expired', t('It’s too late to undo this. Sign up again instead.'))
+
+    if (person) await regularSeats?.restore(tx, person, subscription.wasRegularOf)
     await store.restoreSubscription(tx, subscription.id)
+    // A guest who never subscribed has this row only as their no. Deleting it while ended would keep them opted out.
+    const neverSubscribed = person?.id === id && subscription.endedAt.getTime() === subscription.confirmedAt.getTime()
+    if (neverSubscribed) await tx.subscription.delete({ where: { id: subscription.id } })
     return ok(null)
   })
 }

@@ -47,8 +47,9 @@ export async function getUnsubscribePageData(text: string): Promise<UnsubscribeL
     const guest = await findPerson(db(), token.id)
     if (!guest) return { state: 'gone' }
     const { email } = guest
+    const optOut = await store.findOptOutOfRegular(db(), email)
     return (await store.findUnsubscribedAt(db(), email))
-      ? { state: 'ended', email, undo: false }
+      ? { state: 'ended', email, undo: optOut !== null && canUndoUnsubscribe(optOut, now) }
       : { state: 'subscribed', email }
   }
   // A subscription paused by a bounce can resume, so show it as subscribed and let the person end it.

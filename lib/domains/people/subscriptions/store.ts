@@ -52,7 +52,14 @@ export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promi
   const { name, ...proof } = agreement
   await tx.subscription.updateMany({
     where: { email: agreement.email, OR: [{ endedAt: { not: null } }, { source: 'import' }] },
-    data: { importedFrom: null, ...proof, ...(name && { name }), endedAt: null, undeliverable: false },
+    data: {
+      importedFrom: null,
+      ...proof,
+      ...(name && { name }),
+      endedAt: null,
+      undeliverable: false,
+      wasRegularOf: [],
+    },
   })
 }
 
@@ -69,8 +76,13 @@ export async function lockSubscription(tx: Tx, id: string): Promise<Subscription
   return tx.subscription.findFirst({ where: byIdOrFormerId(id) })
 }
 
-export async function findSubscription(id: string): Promise<Subscription | null> {
-  return db().subscription.findFirst({ where: byIdOrFormerId(id) })
+export async function findSubscription(id: string, tx: Tx = db()): Promise<Subscription | null> {
+  return tx.subscription.findFirst({ where: byIdOrFormerId(id) })
+}
+
+/** An address's subscription, if unsubscribing ended being a regular. Only then does a past guest's link offer Undo. */
+export async function findOptOutOfRegular(tx: Tx, email: string): Promise<Subscription | null> {
+  return tx.subscription.findFirst({ where: { email, wasRegularOf: { isEmpty: false } } })
 }
 
 export async function findActiveSubscriptionId(tx: Tx, email: string): Promise<string | null> {
@@ -78,7 +90,7 @@ export async function findActiveSubscriptionId(tx: Tx, email: string): Promise<s
 }
 
 export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
-  await tx.subscription.update({ where: { id }, data: { endedAt: null } })
+  await tx.subscription.update({ where: { id }, data: { endedAt: null, wasRegularOf: [] } })
 }
 
 /** Ends an email address's subscription, even one that a bounce has paused, so that it can't resume. Idempotent. */
