@@ -108,7 +108,7 @@ export const workers: Workers = {
   'ask-approval': () => queueApprovalMails(),
   // Both look for quiet series first, since either may be the first job to run after downtime.
   'extend-series': () => updateSeriesActivity().then(createMissingEventsOfAllSeries),
-  // Regulars who have left go before the invitations, since they keep each seat that they are told of.
+  // Removes regulars who have left before it invites, since they keep each seat that they are told of.
   'remind-guests': () => updateSeriesActivity().then(endRegularsWhoLeft).then(sendDueInvitationsAndReminders),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'tell-chats': (parts) => queueChatDeliveries(parts),

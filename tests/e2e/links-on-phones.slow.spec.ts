@@ -29,13 +29,13 @@ const buttonsOfPages: Record<string, string[]> = {
   j: ['main .button'],
   'notes-request': ['main .button'],
   offer: ['main .button'],
+  'rejoin-series': ['main .button'],
   rsvp: ['main .button', 'main form:has([value=cancel]) > .button'],
   seat: ['.board-seat .button'],
   'sign-in': ['main .button'],
   'still-meeting': ['main [value=carry-on]', 'main [value=take-break]'],
   subscribe: ['main .button'],
   'undo-series': ['main .button'],
-  'rejoin-series': ['main .button'],
   unsubscribe: ['main .button'],
 }
 

@@ -25,7 +25,8 @@ test('a young community’s site speaks with its own words', async ({ evening })
 
   await test.step('on day one, home has the name, the host and a way to be invited', async () => {
     await startCommunity(olga, laptop)
-    await visitor.goto(paths.home())
+    await visitor.goto('/next')
+    expect(new URL(visitor.url()).pathname).toBe(paths.home())
 
     await expect(main.getByRole('heading', { level: 1 })).toHaveText('Systems Club')
     await expect(main.getByRole('heading', { level: 2 })).toHaveText(['Be the first to know', 'How it works'])
@@ -110,6 +111,8 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await expect(button(laptop, 'Practice first')).toHaveAttribute('href', paths.practiceBoard())
     await checkLooks(laptop, 'young 6 event in Organize')
 
+    await visitor.goto('/next')
+    await expect(visitor).toHaveURL(/\/events\/./)
     await visitor.goto(paths.home())
     await expectToRead(visitor, 'Hosted by Olga')
     await expect(button(main, 'Save a seat')).toBeInViewport({ ratio: 1 })

@@ -16,7 +16,7 @@ import type { InvitationView, RememberedSeat } from '#domains/events/invitations
 import type { EventRole } from '#domains/events/roles/rules'
 import { type UndoView, undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp, isEndedByOrganizer } from '#domains/events/rules-guest-state'
-import { offersWaitlist, seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
+import { offersWaitlist, seatOfferLabel, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
 import type { NameChoice } from '#domains/events/view'
 import { type EventPageView, missingNotesText } from '#domains/events/view'
 import type { Draft, SentForm } from '#lib/http/form-drafts'
@@ -220,7 +220,7 @@ function MemberRsvp({
           <Notice tone="success" title={seatSavedText(mine.mode)} />
         ) : mine.state === 'to-approve' ? (
           <AwaitingApprovalNotice />
-        ) : mine.state === 'offered' ? (
+        ) : mine.state === 'offered' || waitsForFreeSeats(event) ? (
           <Notice title={t('A seat opened up for you.')}>{t('Open your RSVP to accept it.')}</Notice>
         ) : (
           <Notice title={t('You’re #{place} on the waitlist.', { place: mine.place ?? 1 })}>

@@ -19,7 +19,7 @@ import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
 import { undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
-import { hasFreeSeats, seatsOpenedUpText } from '#domains/events/seats-and-waitlist/view'
+import { seatsOpenedUpText, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
@@ -261,14 +261,6 @@ function heldTopicText(title: string | null, state: RsvpLinkView['state']): Reac
   return state === 'to-approve'
     ? tRich('{topic} goes on the board once you’re approved.', { topic })
     : tRich('{topic} isn’t on the board yet.', { topic })
-}
-
-/** Whether the seats that the guest waits for are free. That happens only when it is too late to give them unasked. */
-function waitsForFreeSeats(event: EventPageView): boolean {
-  const { mine, pools } = event
-  if (!mine || (mine.state !== 'waitlisted' && !mine.wanted)) return false
-
-  return hasFreeSeats(pools?.[mine.wanted ?? mine.mode ?? 'in-person'] ?? event, 1 + mine.plusOnes)
 }
 
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }

@@ -161,7 +161,7 @@ export const answerSubscription = operation({
   tag: 'subscriptions',
   access: 'link-holders',
   summary:
-    'Confirms a subscription with the token from the first email, or ends or restores it with that from a later one.',
+    'Confirms a subscription with the token from the first email, or ends or restores it with that from a later one. The same happens to being a regular.',
   form: true,
   params: subscriptionParams,
   body: subscriptionActionBody,
@@ -176,7 +176,7 @@ export const unsubscribeAtOnce = operation({
   tag: 'subscriptions',
   access: 'link-holders',
   summary:
-    'Unsubscribes with one click in a mail program (RFC 8058). Accepts any body and any origin, and needs no cookie.',
+    'Unsubscribes with one click in a mail program (RFC 8058), and ends being a regular. Accepts any body and any origin, and needs no cookie.',
   params: subscriptionParams,
   identify: false,
   anyOrigin: true,

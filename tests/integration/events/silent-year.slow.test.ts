@@ -11,6 +11,7 @@ import { getRejoinPageData, rejoinSeriesByLink } from '#domains/events/regulars/
 import { isRegular } from '#domains/events/regulars/store'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
 import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
+import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { endSeries } from '#domains/events/series/commands-end'
 import { createBoardIfMissing } from '#domains/events/store-create-board'
@@ -18,6 +19,8 @@ import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { getLatestMeetings } from '#domains/notes/queries-list'
 import { notesBody } from '#domains/notes/schema'
 import { setRole } from '#domains/people/commands'
+import { applySubscriptionLinkAction } from '#domains/people/subscriptions/commands'
+import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
 import { workers } from '#domains/wire'
@@ -461,4 +464,17 @@ it.each<[string, boolean, (rooms: Rooms) => Promise<unknown>]>([
   await workers['remind-guests']({}, { attempt: 1, last: false })
 
   expect(await isRegular(db(), rooms.counted.id, rooms.ana.id)).toBe(stays)
+})
+
+it('books no canceled date again when a regular unsubscribes and presses Undo', async () => {
+  const { ana, counted, eventId } = await twoFullRooms()
+  const token = makeUnsubscribeToken((await aSubscriber('ana')).id)
+  valued(await cancelRsvpAsMember(ana, eventId))
+
+  for (const action of ['unsubscribe', 'undo'] as const)
+    valued(await applySubscriptionLinkAction(token, action, regularSeats))
+  await runDueJobs()
+
+  expect(await isRegular(db(), counted.id, ana.id)).toBe(true)
+  expect(await db().rsvp.findFirst({ where: { eventId, personId: ana.id } })).toMatchObject({ status: 'cancelled' })
 })

@@ -1,4 +1,4 @@
-import { attendanceCount, guestAttended, knownVisits } from '#domains/events/attendance/store'
+import { attendanceCount, guestAttended, guestIsCounted, knownVisits } from '#domains/events/attendance/store'
 import { publishedEvents } from '#domains/events/rules-status'
 import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
@@ -28,7 +28,7 @@ export async function hasStoppedNotes(tx: Tx, eventId: string, email: string): P
 }
 
 /** SQL: whether person `p` is a subscriber who, by RSVP `r`, stayed on the waitlist and didn't come, and still follows the series. */
-const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestAttended} AND p."removedAt" IS NULL
+const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestIsCounted} AND p."removedAt" IS NULL
   AND EXISTS (SELECT FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL)
   AND p."email" NOT IN ${stoppedEmailsSql(Prisma.sql`r."eventId"`)})`
 
@@ -41,7 +41,7 @@ export async function hasAnyoneWaitedInVain(tx: Tx, eventId: string): Promise<bo
 }
 
 // SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
-const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${waitedInVain})
+const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${onWaitlistSql('r')} AND ${guestIsCounted} OR ${waitedInVain})
   AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
   AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
   AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}

@@ -24,7 +24,7 @@ function listEventsWithSeat({ seriesId, personId }: Regular) {
 }
 
 export const regularMails: Pick<MailTemplates, 'regular-ended'> = {
-  // It never says that they were absent: the door may have missed them.
+  // It never says that they were absent: they may have come without being checked in.
   'regular-ended': async (regular, email) => {
     const token = rejoinToken(regular, email)
     const page = await getRejoinPageData(token)

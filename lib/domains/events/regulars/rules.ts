@@ -7,7 +7,7 @@ type Turnout = { seated: number; came: number }
 export type RegularsDate = {
   startsAt: Date
   overAt: Date
-  /** Null without a seat. For a seat from before an import or the upgrade that began to record this, the time of that. */
+  /** Null without a seat. An imported seat has the time of its import, and one from 0.10.0 or earlier that of the upgrade. */
   seatedAt: Date | null
   came: boolean
   saidStillComing: boolean
@@ -40,6 +40,7 @@ function isKnownAbsent(date: RegularsDate): boolean {
 }
 
 function isExcused(date: RegularsDate): boolean {
+  // That includes every date before an import or the upgrade, whose `seatedAt` lies after its start.
   const wasSeatedLate = date.seatedAt !== null && +date.startsAt - +date.seatedAt <= dayMs
   return wasSeatedLate || date.saidStillComing || date.rated || date.hadRole || date.wasOrganizer
 }

@@ -50,6 +50,15 @@ export async function listRegularsToSeat(tx: Tx, eventId: string, only?: string)
   return rows.map(({ personId }) => personId)
 }
 
+/** Lets someone count as a regular since they first canceled an upcoming date, so that `listRegularsToSeat` books none of those. */
+export async function keepCanceledDates(tx: Tx, seriesId: string, personId: string): Promise<void> {
+  await tx.$executeRaw`
+    UPDATE "SeriesRegular" g SET "createdAt" = least(g."createdAt", (
+      SELECT date_trunc('milliseconds', min(r."cancelledAt")) FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+       WHERE r."personId" = g."personId" AND r."status" = 'cancelled' AND e."seriesId" = g."seriesId" AND e."startsAt" > now()))
+     WHERE g."seriesId" = ${seriesId}::uuid AND g."personId" = ${personId}::uuid`
+}
+
 /** Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. */
 export async function copyTimeZoneFromLatestRsvp(tx: Tx, rsvpId: string): Promise<void> {
   await tx.$executeRaw`

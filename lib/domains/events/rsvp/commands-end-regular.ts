@@ -8,6 +8,7 @@ import { lockPerson } from '#domains/people/person/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { log } from '#lib/log'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { deleteLockedRsvp } from './commands-delete.ts'
@@ -53,7 +54,11 @@ export async function endRegularAsOrganizer(actor: Actor, { seriesId, personId }
 
 /** Stops saving seats for regulars who no longer come, and emails them. Idempotent, also with two workers. */
 export async function endRegularsWhoLeft(): Promise<void> {
-  for (const regular of await listRegularsToCheck(db())) await transaction((tx) => endIfLeft(tx, regular))
+  // A failure must not stop the reminders, which the same job sends next. The next run tries again.
+  for (const regular of await listRegularsToCheck(db()))
+    await transaction((tx) => endIfLeft(tx, regular)).catch((err: unknown) =>
+      log().error({ err, seriesId: regular.seriesId }, 'could not check whether a regular has left'),
+    )
 }
 
 async function endIfLeft(tx: Tx, regular: Regular): Promise<void> {

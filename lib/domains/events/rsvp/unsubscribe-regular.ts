@@ -1,4 +1,5 @@
 import { addRegularAndSeats } from '#domains/events/regulars/commands'
+import { keepCanceledDates } from '#domains/events/regulars/store'
 import { mayJoin } from '#domains/people/person/membership'
 import type { RegularSeats } from '#domains/people/subscriptions/commands'
 import type { UnsubscribeLink } from '#domains/people/subscriptions/queries'
@@ -18,8 +19,10 @@ export const regularSeats: RegularSeats = {
     if (person.removedAt || !(await mayJoin(tx, person.email))) return
 
     const where = { id: { in: seriesIds }, stoppedBy: { none: { email: person.email } } }
-    for (const { id } of await tx.series.findMany({ where, orderBy: { id: 'asc' } }))
+    for (const { id } of await tx.series.findMany({ where, orderBy: { id: 'asc' } })) {
       await addRegularAndSeats(tx, id, person, 'link')
+      await keepCanceledDates(tx, id, person.id)
+    }
   },
 }
 

@@ -1,5 +1,5 @@
 import type { SeatMode } from '#domains/events/schema'
-import type { Pools } from '#domains/events/view'
+import type { EventPageView, Pools } from '#domains/events/view'
 import {
   cityOfTimeZone,
   formatTime,
@@ -71,9 +71,17 @@ export function seatsLeftLabelOrEmpty(event: Seats): string {
   return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
 }
 
+/** Whether the seats that the guest waits for are free. That happens only when it is too late to give them unasked. */
+export function waitsForFreeSeats(event: EventPageView): boolean {
+  const { mine, pools } = event
+  if (!mine || (mine.state !== 'waitlisted' && !mine.wanted)) return false
+
+  return hasFreeSeats(pools?.[mine.wanted ?? mine.mode ?? 'in-person'] ?? event, 1 + mine.plusOnes)
+}
+
 export const waitlistExplanation = () =>
   t(
-    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, until 2 hours before the start.',
+    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, until 2 hours before the start. After that, they get it at once.',
   )
 
 export function seatsOpenedUpText(count: number, mode: SeatMode | null): string {

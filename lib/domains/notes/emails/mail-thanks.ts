@@ -52,8 +52,8 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
     }
 
-    // Those who waited go first next time, so only they get the button.
-    const onlyLinks = !waited && (await hasAnyoneWaitedInVain(db(), event.id))
+    // Those who waited go first next time, so only they get the button. That includes a guest who joined online meanwhile.
+    const onlyLinks = !waited && !rsvp.wantedMode && (await hasAnyoneWaitedInVain(db(), event.id))
     const nextEvent = await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to }, { onlyLinks })
     if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, [...nextEvent, ...summary, notesLinks])
 

@@ -48,7 +48,7 @@ export async function subscribeConfirmedEmail(
   if (subscriptionId) await enqueueJob(tx, 'invite-subscriber', { subscriptionId })
 }
 
-/** How a later domain ends and restores being a regular. The person is locked. `end` returns the ids of their series. */
+/** Ends and restores being a regular, which `events` does for a locked person. `end` returns the ids of their series. */
 export type RegularSeats = {
   end: (tx: Tx, person: Person) => Promise<string[]>
   restore: (tx: Tx, person: Person, seriesIds: string[]) => Promise<void>
@@ -93,7 +93,7 @@ function idFromUnsubscribeToken(text: string): string | null {
   return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null
 }
 
-/** Locks the account and the subscription behind an unsubscribe link, in that order. Either may be missing. */
+/** Locks the account behind an unsubscribe link, and then the subscription if the link names one. Either may be missing. */
 async function lockRecipient(tx: Tx, id: string) {
   const guest = await lockPerson(tx, id)
   if (guest) return { person: guest, subscription: await store.findOptOutOfRegular(tx, guest.email) }
@@ -133,7 +133,7 @@ async function undoUnsubscribe(text: string, regularSeats?: RegularSeats): Promi
 
     if (person) await regularSeats?.restore(tx, person, subscription.wasRegularOf)
     await store.restoreSubscription(tx, subscription.id)
-    // A guest who never subscribed has this row only as their no. Deleting it while ended would keep them opted out.
+    // A guest who never subscribed has this row only to record that they opted out. Deleting it while ended would keep them opted out.
     const neverSubscribed = person?.id === id && subscription.endedAt.getTime() === subscription.confirmedAt.getTime()
     if (neverSubscribed) await tx.subscription.delete({ where: { id: subscription.id } })
     return ok(null)
