@@ -32,7 +32,7 @@ import { typedText } from '#tests/support/text/typed-text'
 
 type Steps = fc.Arbitrary<Step | Step[]>
 
-const inOrder = (...parts: Steps[]) => fc.tuple(...parts).map((steps) => steps.flat())
+export const inOrder = (...parts: Steps[]) => fc.tuple(...parts).map((steps) => steps.flat())
 const maybe = (steps: Steps) => fc.oneof(steps, inOrder())
 
 const anything = weighted(

@@ -40,8 +40,7 @@ export type Report = {
 
 /** Plays the season of a seed. Every fourth has a twin, which takes as long again. */
 export async function playSeason(seed: number): Promise<Report> {
-  const [season] = fc.sample(plans, { seed, numRuns: 1, unbiased: true })
-  if (!season) throw new Error('No season was drawn.')
+  const season = draw(plans, seed)
   const playPlan = seed % 4 === 0 ? playWithTwin : play
   const whole = await playPlan(season)
 
@@ -51,6 +50,17 @@ export async function playSeason(seed: number): Promise<Report> {
   const { world, error } = whole.error ? await shrink(season, whole, playPlan) : whole
   const breach = error && (error instanceof Breach ? String(error) : `${error.stack}`)
   return { history: world.history, breach, succeeded: whole.world.succeeded, compared: whole.world.twin.compared }
+}
+
+/** Plays a plan whose steps depend on each other, so a failure is not shortened. */
+export function playFixedSeason(fixed: fc.Arbitrary<Plan>): Promise<Outcome> {
+  return play(draw(fixed, 1))
+}
+
+function draw(from: fc.Arbitrary<Plan>, seed: number): Plan {
+  const [season] = fc.sample(from, { seed, numRuns: 1, unbiased: true })
+  if (!season) throw new Error('No season was drawn.')
+  return season
 }
 
 /** Leaves out ever shorter runs of steps, as long as the same invariant breaks. It needs fewer plays than fast-check's own. */

@@ -12,7 +12,7 @@ import { advance, settle, type UserScene, userStep } from '#tests/season/step'
 import { isQuiet, type Person, type World } from '#tests/season/world'
 import { valued } from '#tests/support/community/factories'
 
-async function checkRegular(world: World, person: Person, expected: boolean, promise: string): Promise<void> {
+export async function checkRegular(world: World, person: Person, expected: boolean, promise: string): Promise<void> {
   await settle(world)
   if ((await isRegular(db(), world.seriesId, person.id)) !== expected) throw new Breach(promise, person.name)
   await advance(world)

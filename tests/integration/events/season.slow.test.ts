@@ -1,7 +1,8 @@
 import { expect, inject, it, onTestFinished } from 'vitest'
 import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { installClock } from '#tests/season/clock'
-import { playSeason, type Report } from '#tests/season/season'
+import { emptySeatPlans } from '#tests/season/plan-empty-seat'
+import { playFixedSeason, playSeason, type Report } from '#tests/season/season'
 import { userStepKinds } from '#tests/season/step'
 
 // A few seasons. `npm run faults -- --only season --seeds 200` plays more.
@@ -9,10 +10,14 @@ import { userStepKinds } from '#tests/season/step'
 /** Together they have every kind of step, and two have a twin. A change to the plan draws other seasons, and may need other seeds. */
 const seeds = [20, 40, 41, 42]
 
-it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
+async function openDatabaseWithClock() {
   const url = await copyOfDatabase(inject('database').template)
   onTestFinished(await installClock(url))
   await switchDatabase(url)
+}
+
+it('keeps seats, emails, calendars, boards, notes, secrets and counts right through random seasons', async () => {
+  await openDatabaseWithClock()
   const reports: Report[] = []
   for (const seed of seeds) {
     const report = await playSeason(seed)
@@ -28,3 +33,16 @@ it('keeps seats, emails, calendars, boards, notes, secrets and counts right thro
     expect(played.join('\n')).toContain(`(${kind})`)
   expect(played.join('\n')).toContain('gets “The topics so far')
 }, 1_200_000)
+
+it('emails a regular who has left, and a subscriber who waited in vain, in a fixed season', async () => {
+  await openDatabaseWithClock()
+  const { world, error } = await playFixedSeason(emptySeatPlans)
+  expect(error, `${world.history.join('\n')}\n`).toBeNull()
+
+  const readersOf = (kind: string, words: string) =>
+    world.people.flatMap(({ name, inbox }) =>
+      inbox.filter((mail) => mail.kind === kind && mail.text.includes(words)).map(() => name),
+    )
+  expect(readersOf('regular-ended', 'Save me a seat every time')).toEqual(['Anaquill'])
+  expect(readersOf('event-thanks', 'You were on the waitlist')).toEqual(['Cleoquill'])
+}, 300_000)

@@ -1,0 +1,63 @@
+import { POST as rejoinRoute } from '#app/api/rejoin-series/[token]/route'
+import { checkIn } from '#domains/events/check-in/commands'
+import { setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { acceptInvitation } from '#domains/events/rsvp/invitation'
+import { ok, type Result } from '#lib/result'
+import { Breach } from '#tests/season/breach'
+import { post } from '#tests/season/browser'
+import { meetingOf, recordCheckIn } from '#tests/season/meetings'
+import { type Scene, step } from '#tests/season/step'
+import { lastToken } from '#tests/season/steps-guests'
+import { checkRegular } from '#tests/season/steps-regulars'
+import { waitUntil } from '#tests/season/steps-time'
+import { laptopOf } from '#tests/season/users'
+import { isOver, type Name, overAt, type Person } from '#tests/season/world'
+import { hour, valued } from '#tests/support/community/factories'
+
+// The steps of plan-empty-seat.ts. They depend on its order, so no random season draws them.
+
+/** A step about one member, which the site must accept. */
+const stepAbout = (name: Name, words: string, act: (scene: Scene) => Promise<Result<unknown>>) =>
+  step(words.replace('PERSON', name), {}, async (scene) => {
+    const person = scene.world.people.find((one) => one.name === name)
+    if (!person) throw new Error(`${name} is not a member.`)
+    return ok(valued(await act({ ...scene, person })))
+  })
+
+function tokenIn({ name, inbox }: Person, kind: string, part: string): string {
+  const mails = inbox.filter((mail) => mail.kind === kind)
+  const token = lastToken(mails, part)
+  if (!token) throw new Breach('An email arrives with its button', `${name}, ${kind}`)
+  return token
+}
+
+export const becomeRegular = (name: Name) =>
+  stepAbout(name, 'PERSON becomes a regular', ({ world, person }) => setOwnRegularStatus(person, world.seriesId, 'on'))
+
+export const rsvpToNext = (name: Name) =>
+  stepAbout(name, 'PERSON RSVPs to the next event', ({ world, person }) =>
+    rsvpAsMember(person, world.events.find((event) => !isOver(event))?.id ?? ''),
+  )
+
+export const rsvpFromNotes = (name: Name) =>
+  stepAbout(name, 'PERSON presses the button in the email with the notes', ({ person }) =>
+    acceptInvitation(tokenIn(person, 'event-thanks', 'invitation'), { mode: 'in-person' }),
+  )
+
+export const come = (name: Name) =>
+  stepAbout(name, 'PERSON is checked in at EVENT', ({ world, person, event }) => {
+    recordCheckIn(meetingOf(world, event), name, 'door')
+    return checkIn(world.organizer, event.id, { personId: person.id, came: true })
+  })
+
+export const expectAfterHours = (hours: number, name: Name, is: 'still' | 'no longer') =>
+  stepAbout(name, `${hours} hours after EVENT, PERSON is ${is} a regular`, async ({ world, person, event }) => {
+    await waitUntil(world, overAt(event) + hours * hour)
+    return ok(await checkRegular(world, person, is === 'still', 'Being a regular ends a day after two empty seats'))
+  })
+
+export const rejoin = (name: Name) =>
+  stepAbout(name, 'PERSON presses the button in the email to former regulars', ({ world, person }) =>
+    post(laptopOf(world, person), rejoinRoute, { token: tokenIn(person, 'regular-ended', 'rejoin-series') }),
+  )
