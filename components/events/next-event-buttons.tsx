@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import { isActiveRsvp, type RsvpState } from '#domains/events/rules-guest-state'
 import { seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
-import type { EventPageView, EventView } from '#domains/events/view'
+import type { EventPageView } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardLink, type BoardState } from './board-link.tsx'
@@ -13,7 +14,7 @@ import { datedSeatOfferLabel, takesViewersRsvp } from './seat-offer.ts'
 type Props = {
   next: EventPageView
   state: RsvpState | undefined
-  withSeat: EventView | null
+  withSeat: EventPageView | null
   board: BoardState
   join: JoinOption | null
 }
@@ -35,17 +36,29 @@ function ButtonsBeforeMeeting({ next, state, withSeat, board }: Props): ReactNod
 }
 
 /** Leads someone without an RSVP to the event's form, and first to that of `withSeat` if there is one. */
-export function RsvpFormButtons({ event, withSeat }: { event: EventPageView; withSeat: EventView | null }): ReactNode {
+export function RsvpFormButtons({
+  event,
+  withSeat,
+}: {
+  event: EventPageView
+  withSeat: EventPageView | null
+}): ReactNode {
   const takesRsvp = takesViewersRsvp(event)
   const href = paths.rsvpForm(event.slug)
   if (!withSeat) return <ButtonLink href={href}>{takesRsvp ? seatOfferLabel(event) : t('Event details')}</ButtonLink>
 
+  const isSameSeries = Boolean(event.series) && event.series?.id === withSeat.series?.id
   return (
     <>
       <ButtonLink href={paths.rsvpForm(withSeat.slug)}>{datedSeatOfferLabel(withSeat)}</ButtonLink>
       <ButtonLink href={href} variant="secondary">
         {takesRsvp ? datedSeatOfferLabel(event) : t('Event details')}
       </ButtonLink>
+      {isSameSeries ? null : (
+        <p className="w-full text-fine text-muted wrap-anywhere">
+          {tRich('The free seat is at another event: {title}', { title: <bdi>{withSeat.title}</bdi> })}
+        </p>
+      )}
     </>
   )
 }

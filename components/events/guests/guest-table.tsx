@@ -153,7 +153,7 @@ function GiveSeatForm({ action, eventId, guest, pools }: GiveSeatProps): ReactNo
       <ConfirmButton
         variant="secondary"
         size="small"
-        question={t('Go over the limit?')}
+        question={t('Go over the limit for {name}?', { name })}
         text={t(
           'This guest gets {count, plural, one {a seat} other {# seats}} and an email. The limit stays the same for everyone else.',
           { count: size },

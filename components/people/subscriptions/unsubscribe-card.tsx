@@ -48,7 +48,11 @@ export function UnsubscribeCard({ token, link, regular, failure }: UnsubscribeCa
             </SubscriptionActionForm>
           ) : null}
           {link.state === 'ended' && link.undo ? (
-            <SubscriptionActionForm token={token} action="undo" label={t('Undo')} />
+            <SubscriptionActionForm token={token} action="undo" label={t('Undo')}>
+              {regular === 'ended' ? (
+                <p>{t('Undo saves your seats again, or puts you on the waitlist where a date is full by now.')}</p>
+              ) : null}
+            </SubscriptionActionForm>
           ) : (
             <ButtonLink href={paths.subscribe()} variant="secondary" wide>
               {t('Sign up again')}

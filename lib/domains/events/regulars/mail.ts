@@ -1,7 +1,6 @@
-import { eventMailSubjectOf } from '#domains/events/mail-parts/mail'
 import { publishedEvents } from '#domains/events/rules-status'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
-import { renderMail } from '#domains/mail/render-html-and-text'
+import { isolateBidi, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -35,7 +34,7 @@ export const regularMails: Pick<MailTemplates, 'regular-ended'> = {
       formatEventTime({ ...event, hasTime: event.startTime !== null }, site.hourCycle),
     )
     return renderMail(
-      eventMailSubjectOf(t('Still want a seat every time?'), { title: page.name }),
+      `${t('Still want a seat every time?')} (${isolateBidi(page.name)})`,
       site,
       [
         { text: t('People are waiting for seats, so we’ve stopped saving you one by default. You’re always welcome.') },
