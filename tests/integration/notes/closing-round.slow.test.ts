@@ -13,12 +13,12 @@ import { getOwnData } from '#domains/privacy/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/integration/support/board'
-import { actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
+import { actorOf, aRecentMeeting } from '#tests/integration/support/closed-meeting'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** A board that Zora has joined, just after Olga closed it. */
 async function aClosingRound(titles = ['Clocks'], { isDiscussed = false } = {}) {
-  const meeting = await aMeeting()
+  const meeting = await aRecentMeeting()
   const { eventId, olga, organizer } = meeting
   const zora = await aMember('Zora')
   for (const person of [olga, zora]) await joins(person, eventId)
@@ -162,12 +162,12 @@ it('lists a topic called Decisions, and names it beside its action until it is h
   const { eventId, topicId, organizer, olga, send, draft } = await aClosingRound(['Decisions'], { isDiscussed: true })
   accepted(await publishNotes(organizer, eventId, { markdown: `${await draft()}\n- [ ] Write up`, revision: 0 }))
   expect((await getPastMeetingsPage(1)).meetings).toMatchObject([{ topics: [{ title: 'Decisions' }] }])
-  expect(await getActionsForBoard({ id: newId(), startsAt: '2026-02-01' })).toMatchObject([
+  expect(await getActionsForBoard({ id: newId(), startsAt: new Date().toISOString() })).toMatchObject([
     { text: 'Write up', topic: 'Decisions' },
   ])
 
   await send(olga, { type: 'hide', what: 'topic', targetId: topicId })
-  expect(await getActionsForBoard({ id: newId(), startsAt: '2026-02-01' })).toMatchObject([
+  expect(await getActionsForBoard({ id: newId(), startsAt: new Date().toISOString() })).toMatchObject([
     { text: 'Write up', topic: null },
   ])
 })

@@ -2,12 +2,12 @@ import { saveNotesDraft } from '#domains/notes/editing/commands'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { db } from '#lib/db/client'
 import { accepted, aMember, aTopic, joins, run } from '#tests/integration/support/board'
-import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { aRecentMeeting } from '#tests/integration/support/closed-meeting'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 
 /** An open board with the topics Rooms and Fraud. Rooms is being discussed, and has an action for Zora. Each step runs its jobs. */
 export async function aRunningMeeting() {
-  const meeting = await aMeeting()
+  const meeting = await aRecentMeeting()
   const { eventId, olga, organizer } = meeting
   const zora = await aMember('Zora')
   for (const person of [olga, zora]) await joins(person, eventId)

@@ -84,7 +84,7 @@ describe('a forgotten board', () => {
   })
 
   it('still takes a topic, and then waits for an hour', async () => {
-    const { eventId, stage } = await aMeetingLeftOpen(day)
+    const { eventId, stage } = await aMeetingLeftOpen(day / 2)
     await aTopic(await aGuest(eventId), eventId, 'Late')
 
     await letTimePass(eventId, 0.9 * hour)
@@ -97,7 +97,7 @@ describe('a forgotten board', () => {
   })
 
   it('doesn’t wait for timers, or for people who only open it', async () => {
-    const { eventId, zora, stage } = await aMeetingLeftOpen(day)
+    const { eventId, zora, stage } = await aMeetingLeftOpen(day / 2)
     await getBoard(zora.claim, eventId)
     await aGuest(eventId)
     expect(await db().boardCommand.count({ where: { type: 'time-up' } })).toBe(1)
@@ -111,7 +111,7 @@ describe('a forgotten board', () => {
     const { eventId, zora, send, stage } = await aMeetingLeftOpen(0)
     await send({ type: 'finish-topic' })
     await send({ type: 'set-phase', phase: 'voting' })
-    await letTimePass(eventId, day)
+    await letTimePass(eventId, day / 2)
     accepted(await run(zora.claim, eventId, { type: 'set-done', done: true }))
 
     await runSchedule()

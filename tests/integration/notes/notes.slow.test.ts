@@ -7,12 +7,12 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aMember, run } from '#tests/integration/support/board'
-import { aClosedMeeting, aMeeting } from '#tests/integration/support/closed-meeting'
+import { aClosedMeeting, aMeeting, aRecentMeeting } from '#tests/integration/support/closed-meeting'
 
 const markdownOf = async () => (await db().notes.findFirst())?.markdown
 
 it('includes owners, due dates and merged topics, but not hidden content', async () => {
-  const { eventId, olga } = await aMeeting()
+  const { eventId, olga } = await aRecentMeeting()
   const ids = new Map<string, string>()
   for (const title of ['Clocks', 'Drift', 'Later'])
     ids.set(

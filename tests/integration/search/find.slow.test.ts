@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aGuest, aTopic, codeOf, run } from '#tests/integration/support/board'
-import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { aMeeting, aRecentMeeting } from '#tests/integration/support/closed-meeting'
 import { anEvent } from '#tests/support/community/factories'
 
 const find = async (typed: string, page = 1) => accepted(await searchSite(visitor, typed, page))
@@ -88,7 +88,7 @@ it('updates the index in the transaction of a change, and rolls back with it', a
 })
 
 it('links a topic to its place on the board', async () => {
-  const { eventId, slug } = await aMeeting()
+  const { eventId, slug } = await aRecentMeeting()
   const topicId = await aTopic(await aGuest(eventId), eventId, 'Gossip')
   expect((await find('gossip')).results).toEqual([
     {

@@ -7,7 +7,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aGuest, aMember, aTopic, run, stranger } from '#tests/integration/support/board'
-import { aClosedMeeting, actorOf, aMeeting } from '#tests/integration/support/closed-meeting'
+import { aClosedMeeting, actorOf, aMeeting, aRecentMeeting } from '#tests/integration/support/closed-meeting'
 
 /** The kinds found by a visitor, a member, a moderator of the event, and an organizer; also with a typo, and by date. */
 async function foundBy(meeting: Awaited<ReturnType<typeof aMeeting>>, typed: string): Promise<string[]> {
@@ -97,7 +97,7 @@ it('finds topics that are hidden until the event starts for organizers only', as
 })
 
 it('does not find topics by their author', async () => {
-  const meeting = await aMeeting()
+  const meeting = await aRecentMeeting()
   await aTopic(await aGuest(meeting.eventId, 'Zebedee'), meeting.eventId, 'Gossip protocols')
   expect(await foundBy(meeting, 'zebedee')).toEqual(nobody)
 })

@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { aBoard, aMember, run } from '#tests/integration/support/board'
+import { fromNow, hour } from '#tests/support/community/factories'
 
 type Signed = Awaited<ReturnType<typeof aMember>>
 
@@ -30,7 +31,17 @@ export async function aMeeting() {
   return { eventId, slug, olga, organizer, moderator, member: actorOf(await aMember('Mia'), 'member') }
 }
 
-/** The same event with a closed board and a note under its discussed topic. */
+/** The same, but it ended only hours ago, so that its open board still takes changes from guests. */
+export async function aRecentMeeting() {
+  const meeting = await aMeeting()
+  await db().event.update({
+    where: { id: meeting.eventId },
+    data: { startsAt: fromNow(-13 * hour), endsAt: fromNow(-12 * hour) },
+  })
+  return meeting
+}
+
+/** The event of `aMeeting` with a closed board and a note under its discussed topic. */
 export async function aClosedMeeting() {
   const meeting = await aMeeting()
   const { eventId, olga } = meeting
