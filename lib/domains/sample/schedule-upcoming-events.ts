@@ -68,7 +68,10 @@ export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Prom
     await addSampleRsvps(tx, next, going)
     await recordSampleInvitation(tx, next.id, new Date(now.getTime() - invitedAgoMs))
     for (const [at, event] of added.entries()) await addSampleRsvps(tx, event, guests.slice(at, 6 - 2 * at))
-    await runCommandsOnLockedBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
+
+    // If `now` lies in the past, the board would already rest by the database's clock.
+    const time = { notAfter: next.overAt.getTime() }
+    await runCommandsOnLockedBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going), time)
   })
 }
 

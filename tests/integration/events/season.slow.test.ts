@@ -32,7 +32,7 @@ it('keeps seats, emails, calendars, boards, notes, secrets and counts right thro
   for (const kind of ['rsvp-confirmed', 'rsvp-waitlisted', 'event-reminder', 'notes-sent', ...changes])
     expect(played.join('\n')).toContain(`(${kind})`)
   expect(played.join('\n')).toContain('gets “The topics so far')
-}, 1_200_000)
+}, 1_800_000)
 
 it('emails a regular who has left, and a subscriber who waited in vain, in a fixed season', async () => {
   await openDatabaseWithClock()

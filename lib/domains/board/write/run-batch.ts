@@ -80,11 +80,12 @@ export async function runCommandsOnLockedBoard<T>(
   boardId: Id,
   ids: readonly Id[],
   work: (batch: CommandBatch) => Promise<T> | T,
+  { notAfter = Infinity } = {},
 ): Promise<T | null> {
   const found = await lockAndReadBoard(tx, boardId, null, ids, async () => false)
   if (!found) return null
 
-  const batch = new CommandBatch(boardId, found, found.known)
+  const batch = new CommandBatch(boardId, { ...found, now: Math.min(found.now, notAfter) }, found.known)
   const done = await work(batch)
 
   await saveCommandBatch(tx, boardId, batch)
