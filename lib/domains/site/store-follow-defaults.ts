@@ -28,7 +28,7 @@ export async function applyDefaultsToUnusedBoards(tx: Tx, change: DefaultsChange
   }
 }
 
-/** Locks events, then their boards (rule 1), so that no one joins meanwhile. Returns their ids. */
+/** Locks upcoming events and then their boards, so that no one joins while the settings change. Returns their ids. */
 async function lockUpcomingBoards(tx: Tx): Promise<string[]> {
   const events = await tx.$queryRaw<{ id: string }[]>`
     SELECT "id" FROM "Event" WHERE "overAt" > clock_timestamp() ORDER BY "id" FOR NO KEY UPDATE`

@@ -33,7 +33,7 @@ export async function recordUnconfirmedRequest(
   })
 }
 
-/** Locks the count, so that forms which arrive together can't all pass (rule 1). */
+/** Counts under a lock, so that simultaneous requests can't exceed the limit. */
 async function isLimitReached(tx: Tx, now: number): Promise<boolean> {
   const limit = maxUnconfirmedRequests(await getEmailsPerDay(tx))
 
