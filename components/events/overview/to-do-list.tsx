@@ -41,6 +41,10 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
     paths.organizeMail(),
   ],
   'emails-per-day': () => [t('Say how many emails a day your plan allows'), paths.organizeMailLimit()],
+  'stopped-webhooks': (count) => [
+    t('Replace or remove {count, plural, one {# stopped webhook} other {# stopped webhooks}}', { count }),
+    paths.organizeIntegrations(),
+  ],
 }
 
 type Props = {

@@ -14,7 +14,7 @@ import type { Event } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { hourMs } from '#lib/time/lengths'
 
-/** An item on the organizers' to-do list. The last four kinds are about no event. */
+/** An item on the organizers' to-do list. The last five kinds are about no event. */
 export type ToDo = {
   kind:
     | 'approve'
@@ -30,6 +30,7 @@ export type ToDo = {
     | 'reports'
     | 'failed-mails'
     | 'emails-per-day'
+    | 'stopped-webhooks'
   eventId: string | null
   title: string | null
   count: number
@@ -58,6 +59,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       UNION ALL SELECT 3, 'failed-mails', NULL, NULL, NULL, count(*) FROM "OutgoingMail"
        WHERE "failedAt" > now() - interval '7 days' AND NOT ${isRequestToDeadAddressSql}
       UNION ALL SELECT 3, 'emails-per-day', NULL, NULL, NULL, 1 WHERE ${asksForLimit}::boolean
+      UNION ALL SELECT 3, 'stopped-webhooks', NULL, NULL, NULL, count(*) FROM "Webhook" WHERE "stoppedAt" IS NOT NULL AND NOT "silent"
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
        WHERE event_is_published(e) AND e."overAt" BETWEEN now() - interval '30 days' AND now()

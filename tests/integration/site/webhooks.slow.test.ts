@@ -7,6 +7,7 @@ import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#domains/events/schema'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { queueWebhookDeliveries } from '#domains/organize/commands-webhooks'
+import { getToDos } from '#domains/organize/organizer-to-dos'
 import {
   addWebhook,
   deliverWebhookMessage,
@@ -189,8 +190,12 @@ it('stops at once for a webhook that was deleted in Discord, until a test succee
     webhooks: [{ stopped: true }],
     deliveries: [{ state: 'failed' }, { state: 'failed' }],
   })
+  const toDos = async () => (await getToDos(olga)).filter(({ kind }) => kind === 'stopped-webhooks')
+  expect(await toDos()).toMatchObject([{ count: 1 }])
+
   valued(await testWebhook(olga, id))
   expect(valued(await getWebhooks(olga)).webhooks).toMatchObject([{ stopped: false }])
+  expect(await toDos()).toEqual([])
 })
 
 it('holds back all messages for as long as Retry-After asks, and still gives up in the end', async () => {

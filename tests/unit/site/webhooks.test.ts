@@ -55,6 +55,7 @@ it('gives Slack and Discord only the text, in which a title mentions no one and 
   const message = 'Updated: <!channel> <@1> ||a_b|| *c* [d](e)\n# 5 \\ `Hall`\nhttps://example.org/events/a_b_c'
   expect(JSON.parse(convertWebhookBody(webhookBody('event.changed', '', { a: 1 }, message), 'slack'))).toEqual({
     text: 'Updated: &lt;!channel&gt; &lt;@1&gt; ||a_b|| *c* [d]\u200B(e)\n# 5 \\ `Hall`\nhttps://example.org/events/a_b_c',
+    mrkdwn: false,
     content:
       'Updated: \\<!channel> \\<@1> \\|\\|a\\_b\\|\\| \\*c\\* [d]\u200B(e)\n\\# 5 \\\\ \\`Hall\\`\nhttps://example.org/events/a_b_c',
     allowed_mentions: { parse: [] },

@@ -108,8 +108,14 @@ export function convertWebhookBody(body: string, format: WebhookFormat): string 
   return JSON.stringify(convert(JSON.parse(body) as Texts))
 }
 
+/** Slack has no escape for `*` or `_`, so `mrkdwn` turns its formatting off. */
 function slackOrDiscordBody({ text, content }: Texts): object {
-  return { text, content: cutForDiscord(escapeDiscordMarkdown(content)), allowed_mentions: { parse: [] } }
+  return {
+    text,
+    mrkdwn: false,
+    content: cutForDiscord(escapeDiscordMarkdown(content)),
+    allowed_mentions: { parse: [] },
+  }
 }
 
 /** Leaves links alone, since Discord takes a backslash in one as part of the address. */
