@@ -191,12 +191,21 @@ function checkIssuer(text) {
  * @type {Rule}
  */
 export function checkBucketUrl(text) {
-  const url = /^https?:\/\/[^\s/@?#]+(?:\/[\w.-]+)?\/?$/i.test(text) ? parseUrl(text) : null
-  if (!url) return 'must be the storage’s address with the bucket’s name, such as https://s3.example.org/my-bucket'
+  if (!/[.:]/.test(text)) return 'must name the storage too, as in s3.example.org/my-bucket'
+
+  const address = withScheme(text)
+  const url = /^https?:\/\/[^\s/@?#]+(?:\/[\w.-]+)?\/?$/i.test(address) ? parseUrl(address) : null
+  if (!url) return 'must be the storage’s address with the bucket’s name, such as s3.example.org/my-bucket'
 
   const isNearby = /^(?:127(?:\.\d+){3}|\[::1\]|[\w-]+)$/.test(url.hostname)
   return url.protocol === 'https:' || isNearby ? null : 'must start with https://'
 }
+
+/**
+ * Storages show their addresses without https://.
+ * @param {string} address
+ */
+export const withScheme = (address) => (address.includes('://') ? address : `https://${address}`)
 
 /** @type {Rule} */
 function checkDatabaseSetting(text) {

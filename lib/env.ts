@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { normalizeHost, settingProblemsOf } from './env-rules.mjs'
+import { normalizeHost, settingProblemsOf, withScheme } from './env-rules.mjs'
 import { singleton } from './singleton.ts'
 
 export { environmentNames, isCopyCommand } from './env-rules.mjs'
@@ -120,7 +120,9 @@ export function readEnv(
 export function bucketSettingsOf(source: Record<string, string | undefined>): BucketSettings | null {
   const { BACKUP_BUCKET_URL: url, BACKUP_BUCKET_KEY_ID: keyId, BACKUP_BUCKET_SECRET: secret } = source
 
-  return url && keyId && secret ? { url, keyId, secret, region: source.BACKUP_BUCKET_REGION || null } : null
+  return url && keyId && secret
+    ? { url: withScheme(url), keyId, secret, region: source.BACKUP_BUCKET_REGION || null }
+    : null
 }
 
 /** The configured sign-in providers, in the order of their buttons. */

@@ -66,6 +66,7 @@ const actionLabels = perLanguage(
     'people-imported': tIn('audit log', 'imported people'),
     'files-imported': tIn('audit log', 'imported files'),
     'subscriber-removed': tIn('audit log', 'removed a subscriber'),
+    'backup-restored': tIn('audit log', 'restored a backup'),
     'settings-saved': tIn('audit log', 'saved the site settings'),
     'community-exported': tIn('audit log', 'exported the community'),
     'webhook-added': tIn('audit log', 'added a webhook'),

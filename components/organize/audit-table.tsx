@@ -37,14 +37,22 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
           <span key="what" className="wrap-anywhere">
             {auditActionLabel(row)}
           </span>,
-          <AuditSubjectCell key="to" row={row} />,
+          <AuditSubjectCell key="to" row={row} zone={zone} />,
         ],
       }))}
     />
   )
 }
 
-function AuditSubjectCell({ row: { subject, subjectId, title, detail } }: { row: AuditRow }): ReactNode {
+function AuditSubjectCell({
+  row: { act, subject, subjectId, title, detail },
+  zone,
+}: {
+  row: AuditRow
+  zone: string
+}): ReactNode {
+  if (act === 'backup-restored') return <Timestamp at={new Date(String(detail.madeAt))} zone={zone} />
+
   const known = title === null ? null : <bdi className="wrap-anywhere">{title || t('No name yet')}</bdi>
   if (subject === 'report') return <TextLink href={paths.organizeReports()}>{tIn('audit log', 'a report')}</TextLink>
   if (subject === 'offer' && subjectId)

@@ -52,6 +52,7 @@ const mailKindLabels = perLanguage(
     'role-changed': t('Organizer added or removed'),
     'handed-over': t('Handover to an organizer'),
     'site-problem': t('Problem with the site'),
+    'site-restored': t('Restored from a backup'),
     'notes-drafted': t('Draft of the notes'),
     test: t('Test email'),
     'offer-answered': t('Answer to an offer'),

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { keptBackups } from '#domains/privacy/rules-retention'
 import { t } from '#lib/translation/t'
 
-export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
+export function BackupPrivacyText({ daily, bucketDays }: { daily: boolean; bucketDays: number | null }): ReactNode {
   return (
     <>
       <p>
@@ -24,6 +24,14 @@ export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
           'A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the newest one. After you delete your account, your data stays in a backup until then. Copies stored elsewhere follow their own rules.',
         )}
       </p>
+      {bucketDays ? (
+        <p>
+          {t(
+            'A storage provider holds copies of our backups, and could read them. We delete those after {days} days, except the newest. Copies from before a restore stay until the people who run this site delete them.',
+            { days: bucketDays },
+          )}
+        </p>
+      ) : null}
       <p>
         {t(
           'Restoring a backup also brings back accounts that were deleted after it was made, and the subscriptions of people who have unsubscribed since. Whoever restores it has to delete those again.',

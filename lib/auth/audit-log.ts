@@ -69,6 +69,8 @@ export type AuditActions = {
   'subscriber-removed': { subject: 'person' }
   'settings-saved': { subject: 'site' }
   'community-exported': { subject: 'site' }
+  /** Written by lib/db/backup/record-restore.ts. */
+  'backup-restored': { subject: 'site'; detail: { madeAt: string } }
   'token-made': { subject: 'site' }
   'webhook-added': { subject: 'site' }
   'webhook-removed': { subject: 'site' }

@@ -8,24 +8,29 @@ import { printStep, runCommand } from '#lib/cli/command/steps'
 import { readSourceCommit } from '#lib/cli/package/source-commit'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { quorumVersion } from '#lib/cli/serve/running'
-import { askInTerminal, domainOrRefuse, setupOptions } from '#lib/cli/setup/questions'
+import { askInTerminal, domainOrRefuse, mayAsk, setupOptions } from '#lib/cli/setup/questions'
 import { chooseServer, rememberServer, rememberUnfinishedServer } from '#lib/cli/ssh/address'
 import { checkFromLaptop, saveServerFiles } from '#lib/cli/ssh/after-deploy'
 import { Connection } from '#lib/cli/ssh/connection'
 import { addCommunity, addNamedFiles, addPackage, readLaptopStage } from '#lib/cli/ssh/files'
-import { addRecovery, continueRecovery, findRecovery, type Recovery } from '#lib/cli/ssh/recovery'
+import { addRecovery, continueRecovery, findRecovery } from '#lib/cli/ssh/recovery'
 import { describeRecovery } from '#lib/cli/ssh/recovery-notice'
+import { confirmRecovery } from '#lib/cli/ssh/recovery-questions'
 import { savedBackupFile, setAsideBackupFile } from '#lib/cli/ssh/saved-site'
 import { checkServer, inspectServer, type Server } from '#lib/cli/ssh/server'
 import { describeVersion, refuseToGoBack, type Version } from '#lib/cli/ssh/versions'
 import { withLock } from '#lib/db/embedded/lock-file'
-import { readEnv } from '#lib/env'
 import { minuteMs } from '#lib/time/lengths'
 
 // npm run deploy [-- USER@HOST]: puts the site online over ssh, upgrades it, or brings it back. Its parts are in
 // lib/cli/ssh, where install.sh is the server's. lib/cli/deploy has the files that end up on a server.
 
-const options = { ...setupOptions, force: { type: 'boolean' }, 'bucket-folder': { type: 'string' } } as const
+const options = {
+  ...setupOptions,
+  force: { type: 'boolean' },
+  'bucket-folder': { type: 'string' },
+  'new-site': { type: 'boolean' },
+} as const
 
 const lockFile = join(home, '.data', 'deploy.lock')
 
@@ -87,7 +92,9 @@ async function goOnline({ flags, connection, server, files, version }: Deploy): 
     throw new Refusal('Without a terminal, setup can’t ask its questions. Answer them with flags, and add --yes.')
 
   await addNamedFiles(files, flags)
-  const recovery = server.hasBegunSetup ? continueRecovery(connection.address) : await findRecovery(flags)
+  const recovery = server.hasBegunSetup
+    ? continueRecovery(connection.address)
+    : await findRecovery(flags, files, () => obtainDomain(flags, connection))
   const knownDomain = flags.domain ?? recovery?.settings.SITE_URL
   const domain = knownDomain === undefined ? await connection.findDomain() : domainOrRefuse(knownDomain)
   await checkServer(server, domain)
@@ -98,7 +105,7 @@ async function goOnline({ flags, connection, server, files, version }: Deploy): 
   const movesCommunity = !server.hasBegunSetup && !recovery && !flags.backup && announceMove(await readLaptopStage())
   if (flags['dry-run']) return printStep('this was a dry run: nothing is installed')
 
-  const setupFlags = recovery ? await confirmRecovery(recovery, flags) : flags
+  const setupFlags = recovery ? await confirmRecovery(recovery.settings, recovery.backup, flags) : flags
 
   rememberUnfinishedServer(connection.address)
   await addPackage(files)
@@ -116,13 +123,12 @@ async function goOnline({ flags, connection, server, files, version }: Deploy): 
   if (!recovery) console.log('From now on, the laptop’s copy is only for trying things.')
 }
 
-/** Returns the flags for `setup`. If the settings have all its answers, this is the only question. Otherwise `setup` asks. */
-async function confirmRecovery({ settings }: Recovery, flags: Flags): Promise<Flags> {
-  const hasAllAnswers = settings.SITE_URL && readEnv(settings, null).ok
-  if (flags.yes || !hasAllAnswers) return flags
+/** The domain whose copies to look for, if the settings have none. */
+async function obtainDomain(flags: Flags, connection: Connection): Promise<string> {
+  const ofHost = await connection.findDomain()
+  const question = 'Look in the bucket for copies of which domain?'
 
-  if (!/^y/i.test(await askInTerminal('Go ahead? (yes or no)', 'no'))) throw new Refusal('Nothing was changed.')
-  return { ...flags, yes: true }
+  return domainOrRefuse(flags.domain ?? (mayAsk(flags) ? await askInTerminal(question, ofHost) : ofHost))
 }
 
 /** Says whether the laptop's site moves along, and returns that. */
@@ -170,6 +176,7 @@ async function upgrade({ flags, connection, server, files, version }: Deploy, in
 function setupArgumentsOf({
   force: _force,
   'bucket-folder': _folder,
+  'new-site': _newSite,
   backup: _backup,
   'smtp-password-file': _file,
   ...passed

@@ -20,7 +20,7 @@ await runCommand(async (lifecycle) => {
     throw new Refusal(`Name the backup: ${formatCliCommand('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
   const env = await connectDatabase(lifecycle)
-  const { madeAt, rows, migrated, tokens, access } = await lifecycle.open(() =>
+  const { madeAt, rows, migrated, goesOnline, tokens, access } = await lifecycle.open(() =>
     restoreBackup(env.directUrl, typedPath(file)),
   )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
@@ -29,8 +29,10 @@ await runCommand(async (lifecycle) => {
   const links = env.mode === 'production' ? await describeLinksToLocalSite(env) : null
   if (links) console.log(`\n${links}`)
 
-  // A first deploy has only just made its backup.
-  if (!process.env.QUORUM_BACKUP_IS_CURRENT) printWhatToRedo({ access, tokens })
+  if (goesOnline) return
+
+  printWhatToRedo({ access, tokens })
+  if (env.mode === 'production') console.log('Once the site runs, it emails the organizers what else to redo.')
 })
 
 function printWhatToRedo({ access, tokens }: Pick<RestoreResult, 'access' | 'tokens'>): void {

@@ -17,6 +17,7 @@ import {
   type Ask,
   askForSettings,
   askInTerminal,
+  confirm,
   type Flags,
   isDeploy,
   mayAsk,
@@ -35,7 +36,7 @@ import {
   resetFileOwners,
   restartSite,
 } from '#lib/cli/setup/service'
-import { obtainBackup, refuseToLeaveDataBehind, restoreSteps } from '#lib/cli/setup/starting-data'
+import { confirmLeavingCopies, obtainBackup, refuseToLeaveDataBehind, restoreSteps } from '#lib/cli/setup/starting-data'
 import {
   isClone,
   runAsSite,
@@ -68,7 +69,7 @@ await runCommand(async () => {
   printPlan(answers.env, steps)
   if (flags['dry-run']) return
 
-  if (!flags.yes && !/^y/i.test(await ask('Go ahead? (yes or no)', 'no')))
+  if (!flags.yes && !(await confirm('Go ahead?', ask)))
     throw new Refusal(isDeploy ? nothingChanged : `${nothingChanged} To go ahead without questions, add --yes.`)
 
   for (const step of steps) await runStep(step)
@@ -120,7 +121,8 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
   const saved = readEnvironmentText(readStartingSettings())
   const isFirstRun = isDeploy || !(await succeeds('systemctl', 'is-enabled', 'quorum'))
 
-  const settings = await askForSettings({ ...flags, yes: !isInteractive }, withEnvironment(saved), ask, {
+  const known = withEnvironment(saved)
+  const settings = await askForSettings({ ...flags, yes: !isInteractive }, known, ask, {
     isFirstRun,
     ...(isInteractive && { tryMailServer: (url, site) => checkMailServer(url, site, { isInSetup: true }) }),
   })
@@ -129,6 +131,8 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
   settings.EARLIER_DOMAINS = findEarlierDomains(domainOf(env), { ...settings, SITE_URL: saved.SITE_URL ?? '' }).join(
     ',',
   )
+
+  if (isFirstRun && !flags.backup && !isSameBucket(settings, known)) await confirmLeavingCopies(env, ask)
 
   const backup = await obtainBackup(flags, env, ask, isFirstRun)
   if (!backup) refuseToLeaveDataBehind(settings)

@@ -15,3 +15,6 @@ export class DatabaseError extends Error {
 export class BackupError extends Error {
   override name = 'BackupError'
 }
+
+/** A file that could be read isn't a complete backup, so another try won't help. */
+export class DamagedBackupError extends BackupError {}

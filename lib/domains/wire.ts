@@ -47,6 +47,7 @@ import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#domains/notes/rerender-markdown'
 import { queueChatDeliveries } from '#domains/organize/commands-chat-news'
 import { queueWebhookDeliveries } from '#domains/organize/commands-webhooks'
+import { restoreMails, tellOrganizersOfRestore } from '#domains/organize/restore-notice'
 import { finishUnopposedEmailChange } from '#domains/people/account/email-change'
 import { reportMails } from '#domains/people/conduct-reports'
 import { peopleMails } from '#domains/people/mail'
@@ -66,6 +67,7 @@ export const mailTemplates: MailTemplates = {
   ...guestMails,
   ...testMails,
   ...alertMails,
+  ...restoreMails,
   ...eventMails,
   ...seriesMails,
   ...regularMails,
@@ -117,5 +119,6 @@ export const workers: Workers = {
   'check-links': () => checkLinks(),
   'finish-email-change': ({ changeId }) => finishUnopposedEmailChange(changeId),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
+  'tell-of-restore': () => tellOrganizersOfRestore(),
   'clean-up': () => purgeExpiredData(),
 }

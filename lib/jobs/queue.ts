@@ -48,6 +48,8 @@ export type Tasks = {
   'check-links': Record<string, never>
   'finish-email-change': { changeId: string }
   'renew-invitations': { personId: string }
+  /** Queued by lib/db/backup/record-restore.ts. */
+  'tell-of-restore': Record<string, never>
   'clean-up': Record<string, never>
 }
 

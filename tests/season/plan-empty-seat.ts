@@ -3,6 +3,7 @@ import { inOrder, type Plan } from '#tests/season/plan'
 import { atLatest } from '#tests/season/step'
 import * as seat from '#tests/season/steps-empty-seat'
 import * as notes from '#tests/season/steps-notes'
+import { moveServer } from '#tests/season/steps-restore'
 import * as time from '#tests/season/steps-time'
 import { names } from '#tests/season/world'
 
@@ -19,6 +20,7 @@ export const emptySeatPlans: fc.Arbitrary<Plan> = fc.record({
     time.meetingStarts,
     atLatest(inOrder(seat.come(present), seat.expectAfterHours(25, absent, 'still'), notes.publish)),
     seat.rsvpFromNotes(waiting),
+    moveServer,
     time.meetingStarts,
     atLatest(
       inOrder(

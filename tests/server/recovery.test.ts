@@ -15,6 +15,9 @@ const query = (server: Debian, sql: string) => {
   return server.must(`.data/programs/postgresql-*/bin/psql -At '${server.databaseUrl()}' -f /root/query.sql`)
 }
 
+const restoreNotices = (server: Debian, to: string) =>
+  server.mailsTo(to).filter((mail) => mail.includes('Restored from a backup'))
+
 test(
   'a lost server comes back from its bucket with one command, and then gets a new domain',
   async () => {
@@ -50,10 +53,12 @@ test(
       ],
     )
     expect(online).toMatchObject(
-      success(/Check the key.*setup goes on.*The bucket works.*Fine +Public address, from this computer/s),
+      success(
+        /Check the key.*setup goes on.*monitor watch \S+\/api\/health.*The bucket works.*Fine +Public address, from this computer/s,
+      ),
     )
     expect(online.output).not.toMatch(/after the backup|members only/)
-    expect(readdirSync(join(laptop.clone, '.data/online'))).toEqual(['quorum.env'])
+    expect(readdirSync(join(laptop.clone, '.data/online'))).toEqual(['newest.backup.gz', 'quorum.env'])
     expect(await lost.run('sudo quorum backup')).toMatchObject(failure(/could not be copied.*BACKUP_COPY/))
 
     // Ana RSVPs, and the next day's backup is copied.
@@ -106,6 +111,10 @@ test(
     await trustCaddy(server)
     expect(await https(server, 'ana', rsvpPath)).toContain('Launch night')
     expect(await uids(server)).toEqual(uidsBefore)
+    await expect
+      .poll(() => restoreNotices(server, 'ana@example.org'), patiently)
+      .toEqual([expect.stringContaining('Launch night')])
+    expect([lost, server].flatMap((one) => restoreNotices(one, 'olga@example.org'))).toEqual([])
     expect((await copies()).filter((path) => !path.startsWith(oldFolder))).not.toEqual([])
     expect(await server.must('sudo quorum --version; head -1 docs/operating.md')).toMatch(
       /Commit: .*Manual: .*# Operating/s,
@@ -153,6 +162,37 @@ test(
       ]),
     ).toMatchObject(success(/has data, so no backup is restored/))
     expect(await server.must(`curl -sSL -b '' https://meet.example.org${rsvpPath}`)).toContain('Newer than any backup')
+
+    // The last loss leaves only the bucket's key, which a volunteer with a fresh clone types when setup asks.
+    await server.must(
+      `systemctl disable --now quorum && : > /etc/caddy/quorum.caddy &&
+       rm -r /var/lib/quorum /etc/quorum.env /etc/systemd/system/quorum.service* /var/lib/quorum-deploy`,
+    )
+    for (const name of ['online', 'server']) rmSync(join(laptop.clone, '.data', name), { recursive: true })
+    const key: Typed = [
+      ['Enter skips it', bucketUrl],
+      ['The key’s ID', storageKey.keyId],
+      ['The secret key', storageKey.secret],
+    ]
+    const stopped = await deploy(`${deployToNew} ${flags}`, [...key, ['without restoring them', '']])
+    expect(stopped).toMatchObject(failure(/has copies of meet.example.org.*--bucket-folder quorum_/s))
+
+    const advisedFlag = /--bucket-folder \S+/.exec(stopped.output)?.[0]
+    const keepKey: Typed = [
+      ['or “none”', ''],
+      ['The key’s ID', ''],
+      ['The secret key', ''],
+    ]
+    const withoutSecret = await deploy(`${deployToNew} ${flags} ${advisedFlag}`, [
+      ...key,
+      ...keepKey,
+      ['Go ahead', 'yes'],
+    ])
+    expect(withoutSecret).toMatchObject(
+      success(/Links in sent emails will stop.*also has the folder.*The bucket works/s),
+    )
+    expect(withoutSecret.output).not.toContain('delete the bucket’s')
+    expect(await query(server, 'SELECT DISTINCT "title" FROM "Event"')).toBe('Newer than any backup\n')
   },
   40 * 60_000,
 )

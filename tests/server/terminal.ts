@@ -11,13 +11,22 @@ export type Finished = { code: number; output: string }
 export const failure = (output: RegExp) => ({ code: 1, output: expect.stringMatching(output) })
 export const success = (output: RegExp) => ({ code: 0, output: expect.stringMatching(output) })
 
-/** Answers a command's prompts, and waits for its end. tests/.results/server.log has each command with its output. */
+/** Like `answerPrompts`. tests/.results/server.log has each command with its output. */
 export async function typeAnswers(
   command: string,
   child: ChildProcessWithoutNullStreams,
   typed: Typed,
 ): Promise<Finished> {
   const startedAt = Date.now()
+  const { code, output } = await answerPrompts(child, typed)
+
+  const seconds = Math.round((Date.now() - startedAt) / 1000)
+  appendFileSync('tests/.results/server.log', `$ ${command}   # ${seconds} s\n${output.slice(0, 8_000)}\n`)
+  return { code, output }
+}
+
+/** Answers a command's prompts, and waits for its end. */
+export async function answerPrompts(child: ChildProcessWithoutNullStreams, typed: Typed): Promise<Finished> {
   const answers = [...typed]
   let output = ''
   let answeredUpTo = 0
@@ -35,7 +44,5 @@ export async function typeAnswers(
     })
   const [code] = await once(child, 'close')
 
-  const seconds = Math.round((Date.now() - startedAt) / 1000)
-  appendFileSync('tests/.results/server.log', `$ ${command}   # ${seconds} s\n${output.slice(0, 8_000)}\n`)
   return { code, output }
 }

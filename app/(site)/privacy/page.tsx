@@ -101,7 +101,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       </Section>
       <Section title={t('Backups')}>
         <Prose>
-          <BackupPrivacyText daily={backups.daily} />
+          <BackupPrivacyText daily={backups.daily} bucketDays={backups.bucketDays} />
         </Prose>
       </Section>
       <Section title={t('Cookies')}>

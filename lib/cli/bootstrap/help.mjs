@@ -102,7 +102,8 @@ const deployHelp = {
   options: [
     ...(helpByCommand.setup?.options ?? []).filter(([usage]) => usage !== '--dry-run'),
     ['--dry-run', 'check the server and say what would go there, and change nothing'],
-    ['--bucket-folder NAME', 'after a lost server: the bucket’s folder whose newest backup is restored'],
+    ['--bucket-folder NAME', 'after a lost server: the bucket’s folder whose newest good backup is restored'],
+    ['--new-site', 'start a new site, although the bucket has copies of its domain'],
     ['--force', 'upgrade even if the server has a newer or another commit'],
   ],
 }

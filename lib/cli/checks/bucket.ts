@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { maxBackupAgeMs } from '#domains/health/rules'
 import { formatCliCommand } from '#lib/cli/command/data-folder'
+import { formatTime } from '#lib/cli/command/steps'
 import { Bucket } from '#lib/db/backup/bucket'
-import { findNewestCopies } from '#lib/db/backup/bucket-folders'
+import { findNewestCopies, isNamedForSecret, listCopies } from '#lib/db/backup/bucket-folders'
 import { readCopyState } from '#lib/db/backup/copy-state'
 import type { BucketSettings, Env } from '#lib/env'
 import { type Finding, fine, problem } from './finding.ts'
@@ -40,6 +41,15 @@ async function isPublic(url: string): Promise<boolean> {
   return (await fetch(url, { method: 'HEAD', redirect: 'manual', signal: AbortSignal.timeout(30_000) })).ok
 }
 
+/** Only reads. A bucket without copies is mistyped, or new and never checked for being private. */
+export function checkHasCopies(settings: BucketSettings): Promise<Finding> {
+  return listCopies(new Bucket(settings), new Date()).then(
+    (copies) =>
+      copies.length > 0 ? fine('It has copies.') : problem('This bucket has no copies. Check its address and name.'),
+    asProblem,
+  )
+}
+
 /** Whether a new server would find a copy of the last day. Only reads. */
 export function checkNewestCopy(settings: BucketSettings, env: Env): Promise<Finding> {
   return findNewestCopies(new Bucket(settings), env).then(
@@ -55,26 +65,28 @@ export function checkNewestCopy(settings: BucketSettings, env: Env): Promise<Fin
 export async function checkBucket(backups: string, settings: BucketSettings, env: Env): Promise<Finding> {
   const { error } = await readCopyState(backups, settings)
   const finding = error ? problem(error) : await checkNewestCopy(settings, env)
+  const retry = finding.status === 'fine' ? '' : ` To copy now: ${formatCliCommand('backup')}`
 
-  if (finding.status !== 'fine') return problem(`${finding.text} To copy now: ${formatCliCommand('backup')}`)
-
-  return fine([finding.text, ...(await describeOldFolders(backups, env))].join(' '))
+  return { ...finding, text: [finding.text + retry, ...(await describeOtherFolders(backups, env))].join('\n  ') }
 }
 
-/** Advice for each of the site's other folders, from which nothing is deleted. None until this database has a copy in its own. */
-export async function describeOldFolders(backups: string, env: Env): Promise<string[]> {
+/** A line for each other folder with the site's secret or domain. The site deletes nothing from those. */
+export async function describeOtherFolders(backups: string, env: Env): Promise<string[]> {
   if (!env.backupBucket) return []
 
-  const { copied } = await readCopyState(backups, env.backupBucket)
-  const copies = await findNewestCopies(new Bucket(env.backupBucket), env).catch(() => [])
-  const [own, second] = copies.filter(({ name }) => copied.includes(name))
-  // Right after a restore on the same server, two folders can have the same newest backup.
-  if (!own || second) return []
+  const { copied, ownFolder, restoredBackupAt = 0 } = await readCopyState(backups, env.backupBucket)
+  const lastCopies = await findNewestCopies(new Bucket(env.backupBucket), env).catch(() => [])
+  // 0.10.0 didn't save its folder here.
+  const own = lastCopies.find(({ folder, name }) => (ownFolder ? folder === ownFolder : copied.includes(name)))
 
-  return copies
+  return lastCopies
     .filter((copy) => copy !== own)
-    .map(
-      ({ folder }) =>
-        `Once the site looks right, delete the bucket’s old folder ${folder}, unless another server uses it. Erased people stay in it.`,
-    )
+    .map(({ folder, madeAt }) => {
+      const described = `${folder} (last copy ${formatTime(madeAt)})`
+      const isReplaced = own && isNamedForSecret(folder, env.secret) && +madeAt <= restoredBackupAt
+
+      return isReplaced
+        ? `Once the site looks right, delete the bucket’s old folder ${described}, unless another server uses it. Erased people stay in it.`
+        : `The bucket also has the folder ${described}, which may have data that this site lacks.`
+    })
 }

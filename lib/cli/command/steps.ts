@@ -56,3 +56,6 @@ function errorMessageOf(error: unknown): string {
 /** A number with its noun, in English like all output of commands: "1 row", "1,200 rows". */
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+
+export const formatTime = (time: Date): string =>
+  time.toLocaleString('en-US', { dateStyle: 'long', timeStyle: 'short' })

@@ -62,6 +62,11 @@ export const askInTerminal: Ask = async (question, suggestion, { secret } = {}) 
   }
 }
 
+/** Asks for yes or no. Enter means no. */
+export async function confirm(question: string, ask: Ask = askInTerminal): Promise<boolean> {
+  return /^y/i.test(await ask(`${question} (yes or no)`, 'no'))
+}
+
 type Circumstances = {
   isFirstRun?: boolean
   /** With this, the questions about the mail server are repeated until it works. */

@@ -1,4 +1,4 @@
-import { describeOldFolders } from '#lib/cli/checks/bucket'
+import { describeOtherFolders } from '#lib/cli/checks/bucket'
 import { printFindings } from '#lib/cli/checks/finding'
 import { formatCliCommand, typedPath } from '#lib/cli/command/data-folder'
 import { printStep } from '#lib/cli/command/steps'
@@ -38,7 +38,10 @@ export async function printWhatIsLeft(answers: Answers): Promise<void> {
   if (!isDeploy)
     console.log(`Keep a copy of ${settingsFile} in a safe place. If you use npm run deploy, run it now to save one.`)
   if (isDeploy) console.log(`For a new link to sign in: ${newLinkCommandOf(env)}`)
-  console.log(`To check the site: ${formatCliCommand('doctor', '', { account: 'quorum' })}\n`)
+  console.log(`To check the site: ${formatCliCommand('doctor', '', { account: 'quorum' })}`)
+  console.log(
+    `A server that is down can’t tell you. Let an uptime monitor watch ${env.siteUrl}/api/health for "status":"ok".\n`,
+  )
 }
 
 function printAboutNewDomain({ env, settings, saved, ownProxy }: Answers): void {
@@ -60,7 +63,7 @@ async function printAboutCopies(env: Env): Promise<void> {
       `No daily copy leaves this server. To add a bucket: ${formatCliCommand('setup', '', { account: 'root' })}`,
     )
 
-  for (const advice of await describeOldFolders(backupFolderOf(serviceDataFolder), env)) console.log(advice)
+  for (const line of await describeOtherFolders(backupFolderOf(serviceDataFolder), env)) console.log(line)
 }
 
 /** Exits with 1 if visitors can't reach the site. With `--own-proxy` it only warns, since the operator may set that proxy up afterward. */

@@ -1,15 +1,16 @@
-import { existsSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataFolder, formatCliCommand } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
-import { printStep } from '#lib/cli/command/steps'
+import { formatTime, printStep } from '#lib/cli/command/steps'
 import { Bucket } from '#lib/db/backup/bucket'
+import { findNewestCopies } from '#lib/db/backup/bucket-folders'
 import { assertKnownVersion, hasRows, verifyBackup } from '#lib/db/backup/restore'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import type { Env } from '#lib/env'
-import { hourMs } from '#lib/time/lengths'
+import { domainOf } from './answers.ts'
 import { isRecovery, readIfExists, replaceFile } from './files.ts'
-import { type Ask, type Flags, isDeploy, nothingChanged, type Settings } from './questions.ts'
+import { type Ask, confirm, type Flags, isDeploy, nothingChanged, type Settings } from './questions.ts'
 import {
   ownedBySite,
   runAsSiteToItsEnd,
@@ -25,7 +26,7 @@ import {
 /** The backup of a first deploy. It also counts if someone finishes that deploy by hand. */
 export const deployedBackup: string = join(unfinishedDeployFolder, uploadedBackupName)
 
-/** The file to restore, which may have to be downloaded; empty for none. A site that was online before never starts empty. */
+/** The file to restore; empty for none. A site that was online before never starts empty. */
 export async function obtainBackup(flags: Flags, env: Env, ask: Ask, isFirstRun: boolean): Promise<string> {
   const needsData = isFirstRun && isRecovery()
   if (needsData && (await hasExternalData(env))) {
@@ -35,7 +36,6 @@ export async function obtainBackup(flags: Flags, env: Env, ask: Ask, isFirstRun:
   }
 
   if (flags.backup) return flags.backup
-  await downloadChosenCopy(env)
   if (existsSync(deployedBackup)) return deployedBackup
 
   const typed = isFirstRun && !isDeploy ? await ask('A backup to start from (optional)', '') : ''
@@ -54,20 +54,18 @@ async function hasExternalData({ directUrl }: Env): Promise<boolean> {
   return hasRows(directUrl)
 }
 
-/** Downloads the copy that the laptop chose, if any (lib/cli/ssh/recovery.ts). */
-async function downloadChosenCopy({ backupBucket }: Env): Promise<void> {
-  const { QUORUM_DEPLOY_COPY: path } = process.env
-  if (!path || !backupBucket) return
+/** A fresh clone doesn't know that its site was online, and may name the old bucket only here. */
+export async function confirmLeavingCopies(env: Env, ask: Ask): Promise<void> {
+  const [newest] = env.backupBucket ? await findNewestCopies(new Bucket(env.backupBucket), env) : []
+  if (!newest) return
 
-  printStep(`downloading ${path}`)
-  const draft = `${deployedBackup}.partial`
-  await new Bucket(backupBucket).download(path, draft)
-  await verifyBackup(draft).catch(() => {
-    throw new Refusal(
-      `${path} is damaged. ${nothingChanged} Download an earlier copy from the bucket, and add --backup FILE.`,
-    )
-  })
-  renameSync(draft, deployedBackup)
+  console.log(`\nThis bucket has copies of ${domainOf(env)} already. The last is of ${formatTime(newest.madeAt)}.`)
+  if (await confirm('Go on without restoring them?', ask)) return
+
+  const how = isDeploy
+    ? `run the same command with --bucket-folder ${newest.folder}`
+    : `download ${newest.path}, and add --backup FILE`
+  throw new Refusal(`${nothingChanged} To bring that site back, ${how}`)
 }
 
 /** Checks the backup at once. There is no step if an earlier run has restored the same backup. */
@@ -76,8 +74,6 @@ export async function restoreSteps(settings: Settings, file: string): Promise<Se
   await assertKnownVersion(head, file)
 
   const { madeAt } = head
-  const isJustMade = isDeploy && !isRecovery() && Date.now() - Date.parse(madeAt) < hourMs
-  const variables = { ...settings, ...(isJustMade && { QUORUM_BACKUP_IS_CURRENT: 'yes' }) }
   const [marker, temporaryCopy] = [
     join(serviceDataFolder, 'restored-by-setup'),
     join(serviceDataFolder, 'setup.backup.gz'),
@@ -88,7 +84,7 @@ export async function restoreSteps(settings: Settings, file: string): Promise<Se
     await runOrThrow('install', '-m', '600', ...ownedBySite, file, temporaryCopy)
     // If the marker were missing after a restore, the next run would try to restore into a full database.
     try {
-      const output = runAsSiteToItsEnd(variables, 'restore', temporaryCopy)
+      const output = runAsSiteToItsEnd(settings, 'restore', temporaryCopy)
       replaceFile(marker, madeAt)
       process.stdout.write(output)
     } finally {

@@ -1,123 +1,121 @@
-import { constants, gunzipSync } from 'node:zlib'
+import { rmSync } from 'node:fs'
 import { typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
+import { formatTime, printStep } from '#lib/cli/command/steps'
 import { assertValidSettings } from '#lib/cli/serve/site'
-import { askInTerminal, mayAsk, type Settings, type Flags as SetupFlags } from '#lib/cli/setup/questions'
-import type { BackupHeader } from '#lib/db/backup/backup'
+import type { Settings, Flags as SetupFlags } from '#lib/cli/setup/questions'
 import { Bucket } from '#lib/db/backup/bucket'
-import { type BucketCopy, findNewestCopies, isNamedForSecret, listCopies } from '#lib/db/backup/bucket-folders'
+import { type BucketCopy, findNewestCopies, listCopies } from '#lib/db/backup/bucket-folders'
 import { assertKnownVersion, verifyBackup } from '#lib/db/backup/restore'
+import { DamagedBackupError } from '#lib/db/errors'
 import { bucketSettingsOf } from '#lib/env'
-import { dayMs } from '#lib/time/lengths'
-import { formatTime, savedBackupFile } from './saved-site.ts'
+import { chooseFolder } from './choose-folder.ts'
+import { savedBackupFile } from './saved-site.ts'
 
 // Which backup a site comes back from.
 
-export type Flags = SetupFlags & { 'bucket-folder'?: string }
+export type Flags = SetupFlags & { 'bucket-folder'?: string; 'new-site'?: boolean }
 
-/** `path` is in the bucket, or on the laptop. */
-export type Backup = { isInBucket: boolean; path: string; madeAt: Date }
+/** A verified file on the laptop. It has `copy` if it was downloaded from the bucket. */
+export type Backup = { file: string; madeAt: Date; copy?: BucketCopy }
 
-/** A folder whose last copy is this much older than another's belongs to an earlier server. */
-const currentFolderMs = 7 * dayMs
+type Search = {
+  settings: Settings
+  flags: Flags
+  obtainDomain: () => Promise<string>
+  /** The time of the laptop's backup, if that is this site's. */
+  savedAt: Date | null
+  downloadFile: string
+}
 
 /** A backup gets its name a moment before it is made. */
 export const isNewer = (time: Date | null, { madeAt }: { madeAt: Date }): boolean =>
   time !== null && +time > +madeAt + 5_000
 
-/** The backup that a flag names, or else the newest. `savedAt` is the time of the one on the laptop, if it is this site's. */
-export async function findBackup(settings: Settings, flags: Flags, savedAt: Date | null): Promise<Backup | null> {
-  if (flags.backup) return describeFile(typedPath(flags.backup))
+/** The backup that a flag names, or else the newest that is complete. */
+export async function findBackup(search: Search): Promise<Backup | null> {
+  const { flags, savedAt } = search
+  if (flags.backup) return verifyFile(typedPath(flags.backup))
 
-  const inBucket = await findInBucket(settings, flags, savedAt).catch((error: Error) => {
+  const downloaded = await downloadNewestCopy(search).catch((error: Error) => {
     const other = savedAt
       ? `\nTo use the laptop’s backup of ${formatTime(savedAt)} instead: --backup ${savedBackupFile}`
-      : '\nThe bucket’s settings are in .data/online/quorum.env, or your --env-file. To go on without it: --backup FILE'
+      : '\nThe bucket’s settings are in .data/online/quorum.env, or your --env-file. To go on without it: --backup FILE, or --new-site for a site that was never online.'
     throw error instanceof Refusal ? error : new Refusal(`${error.message} Nothing was changed.${other}`)
   })
 
-  return inBucket ?? (savedAt && describeFile(savedBackupFile))
+  return downloaded ?? (savedAt && verifyFile(savedBackupFile))
 }
 
-/** Null if there is no copy, or if the laptop's backup, made at `savedAt`, is newer than all. */
-async function findInBucket(settings: Settings, flags: Flags, savedAt: Date | null): Promise<Backup | null> {
-  const { SITE_URL: siteUrl = '', NEXTAUTH_SECRET: secret } = settings
-  const access = bucketSettingsOf(settings)
-  const named = flags['bucket-folder']?.replace(/\/$/, '')
-  if (!access || !secret || !URL.canParse(siteUrl)) {
-    if (named) throw new Refusal('--bucket-folder needs the site’s settings, with its bucket. Add --env-file=FILE.')
-    return null
-  }
+/** Null if there is no copy, or if the laptop's backup is to be used. */
+async function downloadNewestCopy(search: Search): Promise<Backup | null> {
+  const bucket = openBucket(search.settings)
+  const folder = bucket && (await findFolder(bucket, search))
+  if (!bucket || !folder) return null
 
-  assertValidSettings({
-    BACKUP_BUCKET_URL: access.url,
-    BACKUP_BUCKET_KEY_ID: access.keyId,
-    BACKUP_BUCKET_SECRET: access.secret,
-  })
-  const bucket = new Bucket(access)
-  if (named) {
-    const [copy] = await listCopies(bucket, new Date(), named)
-    if (!copy) throw new Refusal(`The bucket has no backup in ${named}. Nothing was changed.`)
-    return describeCopy(bucket, copy)
-  }
-
-  const copies = await findNewestCopies(bucket, { siteUrl, secret })
+  const copies = await listCopies(bucket, new Date(), folder)
   const [newest] = copies
+  if (!newest) throw new Refusal(`The bucket has no backup in ${folder}. Nothing was changed.`)
+
+  // Whoever chooses a folder that ends before the laptop's backup doesn't want that backup.
+  const fallbackAt = isNewer(search.savedAt, newest) ? null : search.savedAt
+  for (const copy of copies.filter((one) => !isNewer(fallbackAt, one))) {
+    const backup = await downloadUnlessDamaged(bucket, copy, search.downloadFile)
+    if (backup) return backup
+  }
+  if (fallbackAt) return null
+
+  throw new Refusal(
+    `Every copy in ${folder} is damaged. Nothing was changed. Name another folder with --bucket-folder NAME, or add --backup FILE.`,
+  )
+}
+
+function openBucket(settings: Settings): Bucket | null {
+  assertValidSettings(
+    Object.fromEntries(Object.entries(settings).filter(([name]) => name.startsWith('BACKUP_BUCKET_'))),
+  )
+  const access = bucketSettingsOf(settings)
+
+  return access && new Bucket(access)
+}
+
+/** Null if the site has no folder, or if the laptop's backup is newer than all copies. */
+async function findFolder(bucket: Bucket, { settings, flags, obtainDomain, savedAt }: Search): Promise<string | null> {
+  if (flags['bucket-folder']) return flags['bucket-folder'].replace(/\/$/, '')
+
+  const { SITE_URL = '', NEXTAUTH_SECRET: secret = '' } = settings
+  const siteUrl = URL.canParse(SITE_URL) ? SITE_URL : `https://${await obtainDomain()}`
+  const [newest, ...older] = await findNewestCopies(bucket, { siteUrl, secret })
   if (!newest)
     console.log('The bucket has no folder with this site’s secret or domain. --bucket-folder NAME chooses another.')
   if (!newest || isNewer(savedAt, newest)) return null
 
-  // Someone may have started another site on the domain since.
-  const withSecret = copies.find(({ folder }) => isNamedForSecret(folder, secret))
-  const current = copies.filter((copy) => copy === withSecret || +newest.madeAt - +copy.madeAt < currentFolderMs)
-  return describeCopy(bucket, current.length > 1 ? await askWhichCopy(current, flags) : newest)
+  return chooseFolder([newest, ...older], secret, flags)
 }
 
-async function askWhichCopy(copies: BucketCopy[], flags: Flags): Promise<BucketCopy> {
-  const lines = copies.map(({ folder, madeAt }, at) => `  ${at + 1}. ${folder}, last copy ${formatTime(madeAt)}`)
-  console.log(
-    `\nThe bucket has several current folders of this site, each named for its domain and first day:\n${lines.join('\n')}`,
-  )
+/** Any other failure throws, since an older copy would lose data that the next try can save. */
+async function downloadUnlessDamaged(bucket: Bucket, copy: BucketCopy, file: string): Promise<Backup | null> {
+  printStep(`downloading ${copy.path}`)
+  await bucket.download(copy.path, file)
 
-  const answer = mayAsk(flags) ? await askInTerminal('Which is the live site’s? (its number)', '') : ''
-  const chosen = copies.find(({ folder }, at) => answer === folder || Number(answer) === at + 1)
-  if (!chosen) throw new Refusal('Nothing was changed. Name the live site’s folder with --bucket-folder NAME.')
-
-  return chosen
-}
-
-/** Reads only the backup's first line. The server downloads and verifies the rest. */
-async function describeCopy(bucket: Bucket, { path, madeAt }: BucketCopy): Promise<Backup> {
-  const head = parseHeader(await bucket.readStart(path, 65_536))
-  if (!Array.isArray(head?.migrations))
-    throw new Refusal(
-      `${path} is damaged. Nothing was changed. Download an earlier copy from the bucket, and add --backup FILE.`,
-    )
-
-  await refuseNewerVersion(head, path)
-  return { isInBucket: true, path, madeAt }
-}
-
-function parseHeader(start: ArrayBuffer): BackupHeader | null {
   try {
-    const text = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH })
-    return JSON.parse(text.toString('utf8', 0, text.indexOf('\n')))
-  } catch {
+    return { ...(await verifyFile(file, copy.path)), copy }
+  } catch (error) {
+    if (!(error instanceof DamagedBackupError)) throw error
+
+    console.warn(`Warning: ${copy.path} is damaged, so it is skipped.`)
+    rmSync(file)
     return null
   }
 }
 
-async function describeFile(path: string): Promise<Backup> {
-  const { head } = await verifyBackup(path)
-  await refuseNewerVersion(head, path)
-
-  return { isInBucket: false, path, madeAt: new Date(head.madeAt) }
-}
-
-function refuseNewerVersion(head: BackupHeader, path: string): Promise<void> {
-  return assertKnownVersion(head, path).catch(() => {
+async function verifyFile(file: string, shownName = file): Promise<Backup> {
+  const { head } = await verifyBackup(file)
+  await assertKnownVersion(head, file).catch(() => {
     throw new Refusal(
-      `${path} was made by a newer version of Quorum. Nothing was changed. Run git pull, and deploy again.`,
+      `${shownName} was made by a newer version of Quorum. Nothing was changed. Run git pull, and deploy again.`,
     )
   })
+
+  return { file, madeAt: new Date(head.madeAt) }
 }

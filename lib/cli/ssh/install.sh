@@ -62,17 +62,12 @@ install_npm() {
 apt couldn’t install npm."
 }
 
-# The folder `unfinished` marks a first deploy. `setup` restores the backup in it, and removes it at its end. Instead
-# of a backup, the laptop may send the path of one in the bucket, which `setup` downloads.
+# The folder `unfinished` marks a first deploy. `setup` restores the backup in it, and removes it at its end.
 keep_backup() {
   backup=$state/unfinished/community.backup.gz
   install -d -m 700 $state/unfinished
 
-  if [ -e "$upload/bucket-copy" ] && ! has_community; then
-    rm -f $backup
-    QUORUM_DEPLOY_COPY=$(cat "$upload/bucket-copy")
-    export QUORUM_DEPLOY_COPY
-  elif [ ! -e "$upload/community.backup.gz" ]; then
+  if [ ! -e "$upload/community.backup.gz" ]; then
     if [ -e $backup ]; then echo 'Continuing with the backup that an earlier deploy uploaded'; fi
   elif cmp -s "$upload/community.backup.gz" $backup || ! has_community; then
     install -m 600 "$upload/community.backup.gz" $backup

@@ -1,11 +1,11 @@
-import { formatCount } from '#lib/cli/command/steps'
+import { formatCount, formatTime } from '#lib/cli/command/steps'
 import type { Settings } from '#lib/cli/setup/questions'
 import { isNamedForSecret } from '#lib/db/backup/bucket-folders'
 import { isCopyCommand } from '#lib/env'
 import { dayMs, hourMs, minuteMs } from '#lib/time/lengths'
 import { siteVariableNames } from '../bootstrap/settings.mjs'
 import type { Recovery } from './recovery.ts'
-import { formatTime, setAsideBackupFile } from './saved-site.ts'
+import { setAsideBackupFile } from './saved-site.ts'
 
 const aboutOldServer = `If the old server still exists, stop here, or both will send emails. Run there:
       sudo systemctl disable --now quorum
@@ -17,14 +17,15 @@ const aboutOtherSecret =
 
 /** What someone must know before a site comes back. */
 export function describeRecovery({ settings, backup, passesOverNewer }: Recovery, domain: string): string {
+  const { NEXTAUTH_SECRET: secret } = settings
   const points = [
     settings.DATABASE_URL && 'If the database in DATABASE_URL has data, that stays, and no backup is restored.',
     backup &&
-      `The backup is ${describeAge(backup.madeAt)} old, of ${formatTime(backup.madeAt)}:\n    ${backup.path}${backup.isInBucket ? ', in the bucket' : ''}`,
+      `The backup is ${describeAge(backup.madeAt)} old, of ${formatTime(backup.madeAt)}:\n    ${backup.copy ? `${backup.copy.path}, in the bucket` : backup.file}`,
     backup &&
       'Later changes are lost. People who were erased since then return, and so do ended subscriptions and revoked tokens.',
     passesOverNewer && `This computer has a newer backup. It will be kept as ${setAsideBackupFile}.`,
-    backup?.isInBucket && !isNamedForSecret(backup.path, settings.NEXTAUTH_SECRET ?? '') && aboutOtherSecret,
+    secret && backup?.copy && !isNamedForSecret(backup.copy.folder, secret) && aboutOtherSecret,
     aboutOldServer,
     ...describeSettings(settings),
   ]
@@ -39,7 +40,9 @@ function describeSettings(settings: Settings): string[] {
   const points: string[] = []
 
   if (!secret)
-    points.push('Links in sent emails will stop working, unless you pass the old settings with --env-file=FILE.')
+    points.push(
+      'Links in sent emails will stop working, unless you pass the old settings with --env-file=FILE. So will personal calendars and the signatures of webhooks.',
+    )
   if (copy) {
     const use = isCopyCommand(copy)
       ? 'runs this command, so install and set up its programs'

@@ -5,12 +5,13 @@ import { typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { assertValidSettings } from '#lib/cli/serve/site'
 import { hasOnlineMarker, withOnlineMarker, withSettings } from '#lib/cli/setup/files'
-import { askInTerminal, mayAsk, parseDomain, type Settings } from '#lib/cli/setup/questions'
+import { parseDomain, type Settings } from '#lib/cli/setup/questions'
 import { uploadedBackupName } from '#lib/cli/setup/system'
 import { decodeFile, readEnvironmentText } from '../bootstrap/env-file.mjs'
 import { readEnvFileOption } from '../bootstrap/settings.mjs'
 import { type Address, hasBegunDeployTo, hasFinishedDeploy } from './address.ts'
 import { type Backup, type Flags, findBackup, isNewer } from './find-backup.ts'
+import { askForMissingBucket, askWhetherOnlineBefore } from './recovery-questions.ts'
 import { isSavedSite, readSavedBackupTime, savedSettingsFile } from './saved-site.ts'
 
 // Brings a site that was online before to an empty server. The laptop decides, so that a refusal installs nothing.
@@ -25,20 +26,34 @@ export type Recovery = {
   passesOverNewer: boolean
 }
 
-/** What to bring back, or null if the site goes online for the first time. Throws a Refusal if there is no usable backup. */
-export async function findRecovery(flags: Flags): Promise<Recovery | null> {
-  const text = readSettingsText()
-  const settings = readEnvironmentText(text)
-  if (hasOnlineMarker(text)) assertValidSettings(settings)
-  await refuseSecondSite(settings, flags)
+/**
+ * What to bring back, or null if the site goes online for the first time. Throws a Refusal if there is no usable backup.
+ * @param files - the folder whose content is uploaded
+ * @param obtainDomain - for settings without one; it may ask
+ */
+export async function findRecovery(
+  flags: Flags,
+  files: string,
+  obtainDomain: () => Promise<string>,
+): Promise<Recovery | null> {
+  const known = readSettingsText()
+  await assertUsableSettings(known, flags)
+  if (flags['new-site']) return null
 
+  const text = await withMissingBucket(known, flags)
+  const settings = readEnvironmentText(text)
   const savedAt = isSavedSite(settings) ? await readSavedBackupTime() : null
-  const backup = await findBackup(settings, flags, savedAt)
-  if (backup && (settings.NEXTAUTH_SECRET || hasFinishedDeploy()))
+  const backup = await findBackup({
+    settings,
+    flags,
+    obtainDomain,
+    savedAt,
+    downloadFile: join(files, uploadedBackupName),
+  })
+  if (backup && (backup.copy || settings.NEXTAUTH_SECRET || hasFinishedDeploy()))
     return { text, settings, backup, passesOverNewer: isNewer(savedAt, backup) }
 
-  const wasOnline = hasFinishedDeploy() || hasOnlineMarker(text) || (await askWhetherOnlineBefore(settings, flags))
-  if (!wasOnline) return null
+  if (!wasOnline(text) && !(await askWhetherOnlineBefore(settings, flags))) return null
   if (settings.DATABASE_URL) return { text, settings, backup: null, passesOverNewer: false }
 
   throw new Refusal(
@@ -46,6 +61,26 @@ export async function findRecovery(flags: Flags): Promise<Recovery | null> {
       `We found no backup that is complete in .data/online, and ${settings.BACKUP_BUCKET_URL ? 'none in the bucket' : 'no bucket in the settings'}.\n` +
       'Run the same command with --backup FILE. See docs/lost-server.md.',
   )
+}
+
+const wasOnline = (settingsText: string) => hasFinishedDeploy() || hasOnlineMarker(settingsText)
+
+async function assertUsableSettings(text: string, flags: Flags): Promise<void> {
+  if (flags['new-site'] && flags['bucket-folder']) throw new Refusal('Use either --new-site or --bucket-folder.')
+  if (flags['new-site'] && wasOnline(text))
+    throw new Refusal('--new-site needs a fresh clone, and settings without SETUP_WAS_ONLINE. Nothing was changed.')
+
+  const settings = readEnvironmentText(text)
+  if (hasOnlineMarker(text)) assertValidSettings(settings)
+  await refuseSecondSite(settings, flags)
+}
+
+async function withMissingBucket(text: string, flags: Flags): Promise<string> {
+  const settings = readEnvironmentText(text)
+  const searchesBucket = !flags.backup && (wasOnline(text) || flags['bucket-folder'])
+  if (!searchesBucket || settings.BACKUP_BUCKET_URL) return text
+
+  return withSettings(text, await askForMissingBucket(settings, flags))
 }
 
 /** After a deploy that stopped, the settings are sent again, since someone may have corrected them. */
@@ -84,18 +119,10 @@ async function refuseSecondSite(settings: Settings, { domain }: Flags): Promise<
     )
 }
 
-/** A file from a release before 0.10.0 doesn't say so. Scripts start new sites with such files, so --yes only warns. */
-async function askWhetherOnlineBefore({ NEXTAUTH_SECRET }: Settings, flags: Flags): Promise<boolean> {
-  if (!NEXTAUTH_SECRET) return false
-
-  console.warn('Warning: this starts a new site. If these settings are from a lost server, add --backup FILE instead.')
-  return mayAsk(flags) && !/^y/i.test(await askInTerminal('Is this a new site? (yes or no)', 'no'))
-}
-
 /** Adds the files that install.sh needs. */
 export function addRecovery(folder: string, { text, backup }: Recovery): void {
   if (text) writeFileSync(join(folder, 'settings.env'), withOnlineMarker(text))
 
-  if (backup?.isInBucket) writeFileSync(join(folder, 'bucket-copy'), backup.path)
-  else if (backup) copyFileSync(backup.path, join(folder, uploadedBackupName))
+  // A download is there already.
+  if (backup && !backup.copy) copyFileSync(backup.file, join(folder, uploadedBackupName))
 }

@@ -3,11 +3,13 @@ import { join } from 'node:path'
 import { checkNewestCopy } from '#lib/cli/checks/bucket'
 import { home } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
+import { formatTime } from '#lib/cli/command/steps'
 import { readEnvOrThrow } from '#lib/cli/serve/site'
 import { earlierDomainsIn } from '#lib/cli/setup/caddy'
 import { readIfExists, withOnlineMarker } from '#lib/cli/setup/files'
 import type { Settings } from '#lib/cli/setup/questions'
 import { verifyBackup } from '#lib/db/backup/restore'
+import { DamagedBackupError } from '#lib/db/errors'
 import { readEnvironmentText } from '../bootstrap/env-file.mjs'
 import type { Connection } from './connection.ts'
 
@@ -30,7 +32,7 @@ export async function fetchSettings(connection: Connection, scratch: string): Pr
   return text
 }
 
-/** Saves the settings, and the backup unless a bucket has a recent one. */
+/** Saves the backup also with a bucket, since one closed account can take the server and the bucket together. */
 export async function saveSite(connection: Connection, text: string): Promise<void> {
   const settings = readEnvironmentText(text)
   if (existsSync(savedSettingsFile) && !isSavedSite(settings))
@@ -49,8 +51,7 @@ export async function saveSite(connection: Connection, text: string): Promise<vo
   if (bucket) console.log(`\n${bucket.status === 'fine' ? 'The bucket works.' : 'Warning:'} ${bucket.text}`)
 
   try {
-    // A backup that is here already is renewed, or erased people would stay in it.
-    if (bucket?.status !== 'fine' || existsSync(savedBackupFile)) await saveBackup(connection)
+    await saveBackup(connection)
   } finally {
     await printSavedFiles()
   }
@@ -65,16 +66,18 @@ export function isSavedSite(settings: Settings): boolean {
   return saved.NEXTAUTH_SECRET === settings.NEXTAUTH_SECRET && domains.includes(domainOf(saved))
 }
 
-/** Null if there is no complete backup on the laptop. */
-export function readSavedBackupTime(): Promise<Date | null> {
-  return verifyBackup(savedBackupFile).then(
-    ({ head }) => new Date(head.madeAt),
-    () => null,
-  )
-}
+/** Null if there is no complete backup on the laptop. Warns of a damaged one. */
+export async function readSavedBackupTime(): Promise<Date | null> {
+  if (!existsSync(savedBackupFile)) return null
 
-export function formatTime(time: Date): string {
-  return time.toLocaleString('en-US', { dateStyle: 'long', timeStyle: 'short' })
+  try {
+    return new Date((await verifyBackup(savedBackupFile)).head.madeAt)
+  } catch (error) {
+    if (!(error instanceof DamagedBackupError)) throw error
+
+    console.warn(`Warning: ${savedBackupFile} is damaged, so it can’t be used.`)
+    return null
+  }
 }
 
 function saveBackup(connection: Connection): Promise<void> {

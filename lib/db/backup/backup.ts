@@ -5,13 +5,14 @@ import type { Client } from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
 import { newClient } from '#lib/db/connection'
 import { appliedMigrations } from '#lib/db/migrate/migrate'
+import { type Env, siteModeOf } from '#lib/env'
 
 // A backup is gzipped text that `zcat` can show. It has a JSON header line; for each table, a line with its name and
 // columns, its rows in COPY format and `\.`; and a last line with the sequences. Without that line, it is truncated.
 // We don't use pg_dump: it refuses a newer server than itself, and `DATABASE_URL` may point to any version.
 
-/** The first line of a backup. `migrations` identifies the schema of its rows. */
-export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[] }
+/** The first line of a backup. `migrations` identifies the schema of its rows. Backups up to 0.10.0 have no `mode`. */
+export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[]; mode?: Env['mode'] }
 
 /** The line before a table's rows. */
 export type TableHeader = { table: string; columns: string[] }
@@ -47,6 +48,7 @@ async function* dumpDatabase(client: Client, sum: { tables: number; rows: number
     quorum: 1,
     madeAt: new Date().toISOString(),
     migrations: await appliedMigrations(client),
+    mode: siteModeOf(process.env),
   }
   yield jsonLine(head)
   for (const table of await listTablesToBackUp(client)) {

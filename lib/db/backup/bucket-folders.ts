@@ -16,7 +16,7 @@ export type BucketCopy = { path: string; folder: string; name: string; madeAt: D
 const domainOf = ({ siteUrl }: Site) => new URL(siteUrl).hostname.replace(/[^a-z\d.-]/g, '-')
 const hashOf = (secret: string) => createHmac('sha256', secret).update('bucket folder').digest('hex').slice(0, 8)
 
-export const isNamedForSecret = (folder: string, secret: string): boolean => folder.includes(`_${hashOf(secret)}_`)
+export const isNamedForSecret = (folder: string, secret = ''): boolean => folder.includes(`_${hashOf(secret)}_`)
 
 export function newFolderName(site: Site, now: Date): string {
   return [
@@ -68,10 +68,18 @@ export async function listCopies(bucket: Bucket, now: Date, folder?: string): Pr
 
 /** The newest copy in each folder that is named for the site's secret or its domain, newest first. */
 export async function findNewestCopies(bucket: Bucket, site: Site, now = new Date()): Promise<BucketCopy[]> {
-  const byFolder = Map.groupBy(await listCopies(bucket, now), ({ folder }) => folder)
-  const newest = [...byFolder.values()].flatMap((copies) => copies.slice(0, 1))
+  const newest = firstOfEach(await listCopies(bucket, now), ({ folder }) => folder)
 
   return newest.filter(
     ({ folder }) => isNamedForSecret(folder, site.secret) || folder.startsWith(`quorum_${domainOf(site)}_`),
   )
+}
+
+/** Takes and returns copies newest first. */
+export function newestOfEachSecret(copies: BucketCopy[]): BucketCopy[] {
+  return firstOfEach(copies, ({ folder }) => folder.split('_').at(-2))
+}
+
+function firstOfEach(copies: BucketCopy[], groupOf: (copy: BucketCopy) => unknown): BucketCopy[] {
+  return [...Map.groupBy(copies, groupOf).values()].flatMap((group) => group.slice(0, 1))
 }

@@ -1,8 +1,11 @@
 import { createHash } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { Writable } from 'node:stream'
 import { setTimeout as wait } from 'node:timers/promises'
 import { S3mini, S3ServiceError } from 's3mini'
+import { isDiskFull } from '#lib/db/disk-space'
 import { BackupError } from '#lib/db/errors'
 import type { BucketSettings } from '#lib/env'
 import { hourMs } from '#lib/time/lengths'
@@ -46,7 +49,12 @@ export class Bucket {
   download(path: string, file: string): Promise<void> {
     const save = async (s3: S3mini) => {
       const { body } = await s3.getObjectRaw(path)
-      await body?.pipeTo(Writable.toWeb(createWriteStream(file, { mode: 0o600, flush: true })))
+      await saveStream(body ?? new Blob().stream(), file)
+
+      // A proxy may end a download early without an error. That must not look like a damaged copy.
+      const listed = found(await s3.listObjects('/', path)).find(({ Key }) => Key === path)
+      if (Number(listed?.Size) !== (await stat(file)).size)
+        throw new BackupError('The download from the bucket is incomplete. Check your connection, and try again.')
     }
 
     return this.#call('read a file', save, hourMs)
@@ -78,9 +86,20 @@ export class Bucket {
     })
 
     return work(s3).catch((error: unknown) => {
-      throw new BackupError(describeFailure(error, purpose))
+      throw error instanceof BackupError ? error : new BackupError(describeFailure(error, purpose))
     })
   }
+}
+
+function saveStream(stream: ReadableStream, file: string): Promise<void> {
+  return stream
+    .pipeTo(Writable.toWeb(createWriteStream(file, { mode: 0o600, flush: true })))
+    .catch((error: unknown) => {
+      if (!isDiskFull(error)) throw error
+      throw new BackupError(
+        `There is no room for the backup on the disk with ${dirname(file)}. Make room, and try again.`,
+      )
+    })
 }
 
 /** The region that requests are signed for. Most storages have it in their address, and the others accept Amazon's first one. */
@@ -122,11 +141,13 @@ async function fetchWithRetries(url: string, request: RequestInit): Promise<Resp
   }
 }
 
-const checkKey = 'Check the key, and that it may list, read, write and delete in this bucket.'
 const checkAddress = 'Check the bucket’s address and name, as in s3.example.org/my-bucket.'
+/** A key that is limited to one bucket is also refused at any other address. */
+const checkKey = `Check the key, and that it may list, read, write and delete in this bucket. ${checkAddress}`
 const setRegion = 'Check the key’s ID, or set BACKUP_BUCKET_REGION to the bucket’s region.'
 
 const adviceByCode: Partial<Record<string, string>> = {
+  AccessDenied: `${checkKey} At Backblaze, the account may be full: see its Caps & Alerts. At AWS, the key also needs s3:ListBucketVersions and s3:DeleteObjectVersion.`,
   InvalidAccessKeyId: 'Check the key’s ID, and the region in the address. Backblaze’s master key doesn’t work.',
   InvalidBucketName: checkAddress,
   RequestTimeTooSkewed: 'Correct this machine’s clock.',
@@ -152,8 +173,6 @@ function describeFailure(error: unknown, purpose: string): string {
   }
 
   const { code, cause, name } = error as { code?: unknown; cause?: { code?: unknown }; name: string }
-  if (code === 'ENOSPC') return 'There is no room for the backup on this disk. Make room, and try again.'
-
   const reason =
     [code, cause?.code].find((one) => typeof one === 'string') ??
     (name === 'TimeoutError' ? 'no answer' : 'not an answer of S3')

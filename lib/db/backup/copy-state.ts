@@ -6,10 +6,15 @@ import { hourMs } from '#lib/time/lengths'
 
 // Which backups were copied. This is kept in files beside the backups, because each server has its own.
 
+export const bucketKeepDays = 30
+
 /** The bucket, or the value of BACKUP_COPY. */
 export type CopyTarget = BucketSettings | string
 
-type CopyState = { copied: string[]; error: string | null; triedAt: number }
+/** For `doctor`, which doesn't open the database: its folder in the bucket, and the time of the backup that it came from. */
+export type DatabaseOrigin = { ownFolder?: string; restoredBackupAt?: number | undefined }
+
+type CopyState = { copied: string[]; error: string | null; triedAt: number } & DatabaseOrigin
 
 export function copyTargetsOf({ backupBucket, backupCopy }: Env): CopyTarget[] {
   return [backupBucket, backupCopy].filter((target) => target !== null)

@@ -5,10 +5,9 @@ import type { Env } from '#lib/env'
 import { dayMs, hourMs } from '#lib/time/lengths'
 import { Bucket } from './bucket.ts'
 import { ensureOwnFolder, listCopies, parseCopyPath } from './bucket-folders.ts'
-import { copyLockIn, readCopyState, saveCopyState } from './copy-state.ts'
+import { bucketKeepDays, copyLockIn, type DatabaseOrigin, readCopyState, saveCopyState } from './copy-state.ts'
+import { readRestoredBackupTime } from './record-restore.ts'
 import { findNewestBackup } from './save-and-rotate.ts'
-
-const keepMs = 30 * dayMs
 
 /** Copies the newest backup to the bucket, if there is one, and deletes this database's old copies. Returns why that failed, or null. */
 export async function copyToBucket(backups: string, env: Env, now: Date, signal?: AbortSignal): Promise<string | null> {
@@ -20,9 +19,11 @@ export async function copyToBucket(backups: string, env: Env, now: Date, signal?
     if ((await readCopyState(backups, settings)).copied.includes(newest)) return null
 
     let error: string | null = null
+    let origin: DatabaseOrigin = {}
     try {
       const bucket = new Bucket(settings, signal)
       const folder = await ensureOwnFolder(env, now)
+      origin = { ownFolder: folder, restoredBackupAt: await readRestoredBackupTime(env.directUrl) }
       await uploadOnce(bucket, folder, join(backups, newest))
       await deleteOldCopies(bucket, folder, now)
     } catch (failure) {
@@ -30,7 +31,7 @@ export async function copyToBucket(backups: string, env: Env, now: Date, signal?
       error = `${(failure as Error).message} The settings are BACKUP_BUCKET_*, which sudo quorum setup asks for.`
     }
 
-    await saveCopyState(backups, settings, { copied: error ? [] : [newest], error, triedAt: +now })
+    await saveCopyState(backups, settings, { copied: error ? [] : [newest], error, triedAt: +now, ...origin })
     return error
   }
   // The site and `npm run backup` both copy.
@@ -49,7 +50,7 @@ async function deleteOldCopies(bucket: Bucket, folder: string, now: Date): Promi
   const [newest] = await listCopies(bucket, now, folder)
   if (!newest) throw new Error('The bucket took the backup, but doesn’t list it. Check the bucket’s address and name.')
 
-  const keepFrom = Math.min(+now - keepMs, +newest.madeAt)
+  const keepFrom = Math.min(+now - bucketKeepDays * dayMs, +newest.madeAt)
   await bucket.deleteForGood(`${folder}/`, (path) => {
     const copy = parseCopyPath(path)
     return copy !== null && +copy.madeAt < keepFrom

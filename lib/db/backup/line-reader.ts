@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
 import { createGunzip } from 'node:zlib'
-import { BackupError } from '#lib/db/errors'
+import { BackupError, DamagedBackupError } from '#lib/db/errors'
 import { type BackupFooter, type BackupHeader, endOfRows, type TableHeader } from './backup.ts'
 
 const newLine = 0x0a
@@ -16,6 +16,8 @@ export class BackupLines {
 
   async head(): Promise<BackupHeader> {
     const head = (await this.#json()) as Partial<BackupHeader>
+    if (Number(head.quorum) > 1)
+      throw new BackupError(`${this.#file} was made by a newer version. Upgrade Quorum here and try again.`)
     if (head.quorum !== 1 || !Array.isArray(head.migrations)) throw this.#foreign()
     return head as BackupHeader
   }
@@ -31,6 +33,15 @@ export class BackupLines {
       yield Buffer.concat([row, Buffer.from('\n')])
   }
 
+  /** Reads on to the end of the file, where gzip has its checksum. */
+  async verifyChecksum(): Promise<void> {
+    try {
+      for await (const _line of this.#lines);
+    } catch (error) {
+      throw this.#explained(error)
+    }
+  }
+
   async close(): Promise<void> {
     await this.#lines.return(undefined)
   }
@@ -42,11 +53,13 @@ export class BackupLines {
     } catch (error) {
       throw this.#explained(error)
     }
-    throw new BackupError(`${this.#file} is cut off: its end is missing. Nothing was changed. Take another backup.`)
+    throw this.#cutOff()
   }
 
   async #json(): Promise<unknown> {
     const text = (await this.#line()).toString('utf8')
+    if (!text.startsWith('{')) throw this.#foreign()
+
     try {
       return JSON.parse(text)
     } catch {
@@ -54,8 +67,14 @@ export class BackupLines {
     }
   }
 
+  #cutOff(): BackupError {
+    return new DamagedBackupError(
+      `${this.#file} is cut off: its end is missing. Nothing was changed. Take another backup.`,
+    )
+  }
+
   #foreign(): BackupError {
-    return new BackupError(
+    return new DamagedBackupError(
       `${this.#file} is damaged, or is not a backup of this site. Backups end in .backup.gz: copy one to this machine again. For an export, use the command import.`,
     )
   }
@@ -70,8 +89,7 @@ export class BackupLines {
       )
     if (code === 'EISDIR')
       return new BackupError(`${this.#file} is a folder: name a backup in it. For an export, use the command import.`)
-    if (code === 'Z_BUF_ERROR')
-      return new BackupError(`${this.#file} is cut off: its end is missing. Nothing was changed. Take another backup.`)
+    if (code === 'Z_BUF_ERROR') return this.#cutOff()
     if (code?.startsWith('Z_')) return this.#foreign()
     return error
   }

@@ -2,7 +2,7 @@ import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { listenerName } from '#lib/db/connection'
-import { BackupError } from '#lib/db/errors'
+import { BackupError, DamagedBackupError } from '#lib/db/errors'
 import type { SiteAccess } from '#lib/db/generated/client'
 import { unlockAllJobs } from '#lib/db/job-queue-sql'
 import {
@@ -17,6 +17,7 @@ import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { siteModeOf } from '#lib/env'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'
+import { recordRestore } from './record-restore.ts'
 
 /**
  * `migrated` lists the migrations applied after the restore. `tokens` lists the backup's access tokens, which work
@@ -26,6 +27,8 @@ export type RestoreResult = {
   madeAt: string
   rows: number
   migrated: string[]
+  /** Whether a community moves from local mode to production, which loses nothing. */
+  goesOnline: boolean
   tokens: RestoredToken[]
   access: SiteAccess
 }
@@ -39,7 +42,9 @@ type RestoredToken = { name: string; owner: string }
 export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
   const { head, end } = await verifyBackup(file)
   await assertKnownVersion(head, file)
-  await withMigrationLock(databaseUrl, async (client) => {
+  const isLocal = siteModeOf(process.env) === 'local'
+
+  const isFromLocalMode = await withMigrationLock(databaseUrl, async (client) => {
     await assertPrivileges(client)
     await assertCanMigrateFrom(client, head.migrations)
     await assertEmptyDatabase(client, head)
@@ -48,14 +53,19 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     await client.query('BEGIN')
     await restoreTables(client, file, await listTablesToBackUp(client))
     if ((await readRestoredAccess(client)) === 'members') await assertNoServerRuns(client)
+    const wasLocal = await wasMadeInLocalMode(client, head)
+    if (!isLocal && !wasLocal) await recordRestore(client, head.madeAt)
     await client.query('COMMIT')
+    return wasLocal
   })
+
   const migrated = await migrate(databaseUrl)
-  if (siteModeOf(process.env) === 'local') await withMigrationLock(databaseUrl, silenceWebhooks)
+  if (isLocal) await withMigrationLock(databaseUrl, silenceWebhooks)
   return {
     madeAt: head.madeAt,
     rows: end.rows,
     migrated,
+    goesOnline: isFromLocalMode && !isLocal,
     tokens: await withMigrationLock(databaseUrl, listRestoredAccessTokens),
     access: await withMigrationLock(databaseUrl, readRestoredAccess),
   }
@@ -69,6 +79,13 @@ export async function assertKnownVersion(head: BackupHeader, file: string): Prom
     throw new BackupError(
       `${file} was made by a newer version (${unknown.at(-1)}). Upgrade Quorum here to that version and try again.`,
     )
+}
+
+/** An older backup doesn't say, but only local mode has emails in the local mailbox. */
+async function wasMadeInLocalMode(client: Client, { mode }: BackupHeader): Promise<boolean> {
+  if (mode) return mode === 'local'
+
+  return Boolean((await client.query('SELECT FROM public."LocalMail" LIMIT 1')).rowCount)
 }
 
 /** A copy for trying things must not post to the live site's chat. See `endWebhookSilence` for the way back. */
@@ -111,7 +128,9 @@ export async function verifyBackup(file: string): Promise<{ head: BackupHeader; 
     let rows = 0
     for (let next = await lines.next(); ; next = await lines.next()) {
       if (!('table' in next)) {
-        if (next.rows !== rows) throw new BackupError(`${file} is damaged: rows are missing. Take another backup.`)
+        if (next.rows !== rows)
+          throw new DamagedBackupError(`${file} is damaged: rows are missing. Take another backup.`)
+        await lines.verifyChecksum()
         return { head, end: next }
       }
       for await (const _row of lines.rows()) rows += 1

@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import { setTimeout as wait } from 'node:timers/promises'
 import { translateMailError } from '#domains/mail/stored-errors'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { copyTargetsOf, lacksDailyCopy, readCopyError } from '#lib/db/backup/copy-state'
+import { bucketKeepDays, copyTargetsOf, lacksDailyCopy, readCopyError } from '#lib/db/backup/copy-state'
 import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { checkWritable } from '#lib/db/check-writable'
 import { measureDiskSpace } from '#lib/db/disk-space'
@@ -117,6 +117,8 @@ function translateMailFailure(group: MailFailureGroup): MailFailureGroup {
 /** Whether the site makes daily backups. Organizers also learn if they are copied elsewhere, and when the last was made. */
 export type BackupStatus = {
   daily: boolean
+  /** How long a bucket keeps copies; null without one. The privacy page tells everyone. */
+  bucketDays: number | null
   hasCopyTarget: boolean
   /** Whether To do asks for a daily copy. */
   lacksDailyCopy: boolean
@@ -127,6 +129,7 @@ export async function getBackupStatus(actor: Actor, now = new Date()): Promise<B
   const backup = await readBackupStatus()
   return {
     daily: env().backups === 'daily' && hasWorkingDailyBackups({ backup, now, uptime: process.uptime() }),
+    bucketDays: env().backupBucket && bucketKeepDays,
     hasCopyTarget: isOrganizer(actor) && copyTargetsOf(env()).length > 0,
     lacksDailyCopy: isOrganizer(actor) && lacksDailyCopy(env()),
     madeAt: isOrganizer(actor) && !backup.missingFile ? backup.madeAt : null,

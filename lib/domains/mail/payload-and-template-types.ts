@@ -118,6 +118,7 @@ export type MailPayloads = {
   'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' }
   /** Tells organizers about a health check that keeps failing. */
   'site-problem': { check: string }
+  'site-restored': { auditEntryId: string }
   /** `saved` means that someone had saved notes before the board closed, so no draft was generated. */
   'notes-drafted': { eventId: string; saved?: boolean }
   'role-changed': { role: 'member' | 'organizer' }

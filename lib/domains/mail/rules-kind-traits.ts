@@ -68,6 +68,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'event-role-removed': [],
   'event-roles-changed': [],
   'site-problem': ['discarded-after-local-mode'],
+  'site-restored': ['discarded-after-local-mode'],
   'notes-drafted': [],
   'role-changed': [],
   'handed-over': [],

@@ -4,12 +4,17 @@ import { createServer, type IncomingMessage, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
 import type { S3mini } from 's3mini'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { BackupPrivacyText } from '#components/privacy/backup-retention-text.tsx'
 import { backUpIfDue, copyToBucketIfDue } from '#domains/health/daily-backup'
-import { runHealthChecks } from '#domains/health/queries'
-import { checkBucket, tryBucket } from '#lib/cli/checks/bucket'
+import { getBackupStatus, runHealthChecks } from '#domains/health/queries'
+import { visitor } from '#lib/auth/actor'
+import { checkBucket, describeOtherFolders, tryBucket } from '#lib/cli/checks/bucket'
 import { askForBucket } from '#lib/cli/setup/bucket-questions'
+import { confirmLeavingCopies } from '#lib/cli/setup/starting-data'
 import { Bucket } from '#lib/db/backup/bucket'
 import { ensureOwnFolder, findNewestCopies, newFolderName } from '#lib/db/backup/bucket-folders'
 import { restoreBackup } from '#lib/db/backup/restore'
@@ -19,6 +24,7 @@ import { dayMs, minuteMs } from '#lib/time/lengths'
 import { emptyDatabase } from '#tests/integration/support/other-database'
 import { freePort } from '#tests/support/network/ports'
 import { backupNameAt, readOnlyKey, type Storage, startStorage, storageKey } from '#tests/support/network/storage'
+import { needsProc } from '#tests/support/runner/needs'
 import { allowLog } from '#tests/support/runner/strict-log'
 
 allowLog('the backup was not copied to the bucket')
@@ -52,6 +58,7 @@ beforeEach(async () => {
 afterEach(() => {
   setEnv(given)
   vi.restoreAllMocks()
+  vi.unstubAllEnvs()
   rmSync(folder, { recursive: true })
 })
 
@@ -89,6 +96,7 @@ async function intercept(refuse: (request: IncomingMessage) => number | false): 
 }
 
 it('takes the daily backup, whose restored database gets a folder of its own', async () => {
+  vi.stubEnv('SITE_URL', env().siteUrl)
   const own = await ensureOwnFolder(env(), new Date(start))
   expect(await checkBucket(backups(), settings, env())).toMatchObject({ status: 'problem' })
   await backUpIfDue(new Date(), signal)
@@ -109,6 +117,59 @@ it('takes the daily backup, whose restored database gets a folder of its own', a
   expect(await findNewestCopies(new Bucket(settings), env())).toMatchObject([{}, { folder: own }])
   expect(await stored()).toHaveLength(3)
   expect((await checkBucket(backups(), settings, env())).text).toContain(`old folder ${own}`)
+
+  const withOtherSecret = newFolderName({ ...env(), secret: 'another' }, new Date())
+  await s3.putObject(`${withOtherSecret}/${daysOld(90)}`, 'old')
+  await s3.putObject(`${own}/${backupNameAt(Date.now())}`, 'newer than the restored one')
+  expect(await describeOtherFolders(backups(), env())).toEqual(
+    [own, withOtherSecret].map((name) => expect.stringContaining(`also has the folder ${name} (last copy `)),
+  )
+})
+
+it('advises deleting no folder if the site was never restored', async () => {
+  await s3.putObject(`${newFolderName(env(), new Date())}/${backupNameAt(Date.parse('2020-03-04T01:00Z'))}`, 'x')
+  aBackupFile(daysOld(0))
+
+  await copy()
+
+  expect(await describeOtherFolders(backups(), env())).toEqual([
+    expect.stringMatching(/also has.*March 4, 2020.*this site lacks/),
+  ])
+})
+
+it('asks before a new site starts beside copies of its domain', async () => {
+  vi.spyOn(console, 'log').mockImplementation(() => undefined)
+  const answer = (typed: string) => confirmLeavingCopies(env(), async (_question, suggestion) => typed || suggestion)
+  await expect(answer('')).resolves.toBeUndefined()
+
+  const path = `${newFolderName({ ...env(), secret: 'lost' }, new Date())}/${daysOld(1)}`
+  await s3.putObject(path, 'x')
+
+  await expect(answer('')).rejects.toThrow(`download ${path}, and add --backup FILE`)
+  await expect(answer('yes')).resolves.toBeUndefined()
+})
+
+it('is named on the privacy page, if the site has one', async () => {
+  const text = async () => renderToStaticMarkup(createElement(BackupPrivacyText, await getBackupStatus(visitor)))
+  expect(await text()).toMatch(/storage provider.*after 30 days/)
+
+  setEnv(given)
+  expect(await text()).not.toContain('storage provider')
+})
+
+it('notices a download that ends early without an error', async () => {
+  await s3.putObject('copy', 'A backup')
+  await intercept(({ url = '' }) => url.endsWith('/copy') && 200)
+
+  await expect(new Bucket(env().backupBucket ?? settings).download('copy', join(folder, 'copy'))).rejects.toThrow(
+    'is incomplete',
+  )
+})
+
+it('names a full disk in a download', needsProc, async () => {
+  await s3.putObject('copy', 'A backup')
+
+  await expect(new Bucket(settings).download('copy', '/dev/full')).rejects.toThrow('no room for the backup')
 })
 
 it.each(['without versions', 'with versions', 'that can’t list versions, like R2'])(
@@ -227,7 +288,11 @@ describe('trying a bucket', () => {
   it.each([
     ['a wrong secret', async () => ({ secret: 'not-the-secret' }), /403 SignatureDoesNotMatch\). Check the key/],
     ['a wrong ID', async () => ({ keyId: 'not-the-id' }), /403 InvalidAccessKeyId\). Check the key’s ID/],
-    ['a key that only reads', async () => readOnlyKey, /refused to save a file \(403/],
+    [
+      'a key that only reads',
+      async () => readOnlyKey,
+      /refused to save a file \(403.*address and name.*may be full.*ListBucketVersions/,
+    ],
     [
       'no storage',
       async () => ({ url: `http://127.0.0.1:${await freePort()}/copies` }),

@@ -106,6 +106,7 @@ describe('the daily backup', () => {
     expect((await getBackupStatus(olga)).madeAt?.getTime()).toBeGreaterThan(start)
     expect(await getBackupStatus(visitor)).toEqual({
       daily: true,
+      bucketDays: null,
       hasCopyTarget: false,
       lacksDailyCopy: false,
       madeAt: null,

@@ -278,6 +278,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'SiteProblem', { ...problem, foundAt: new Date(), seenAt: soon() })
     return [{ to: emailOf(world.personIds.organizer), payload: { check: problem.name } }]
   },
+  'site-restored': async ({ site, world }) => {
+    const auditEntryId = randomUUID()
+    const detail = { by: 'command-line', madeAt: new Date(Date.now() - day) }
+    await insert(site, 'AuditEntry', { id: auditEntryId, act: 'backup-restored', subject: 'site', detail })
+    return [{ to: emailOf(world.personIds.organizer), payload: { auditEntryId } }]
+  },
   'notes-drafted': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { eventId: world.event.id } },
   ],

@@ -5,8 +5,9 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { newFolderName } from '#lib/db/backup/bucket-folders'
 import { dayMs } from '#lib/time/lengths'
+import type { Typed } from '#tests/server/terminal'
 import { freePort } from '#tests/support/network/ports'
-import { backupNameAt, type Storage, startStorage, storageKey } from '#tests/support/network/storage'
+import { backupNameAt, readOnlyKey, type Storage, startStorage, storageKey } from '#tests/support/network/storage'
 import {
   currentServer,
   deploy,
@@ -33,6 +34,7 @@ ORGANIZER_EMAIL=olga@example.org
 `
 const savedSettings = '.data/online/quorum.env'
 const savedBackup = '.data/online/newest.backup.gz'
+const uploadedBackup = 'last-upload/community.backup.gz'
 const bytesOf = (name: string) => readFileSync(fileOf(name))
 
 function aBackup(daysOld: number, migrations: string[] = []) {
@@ -54,7 +56,7 @@ async function expectRefusal(args: string[], message: RegExp, variables = {}): P
   rmSync(fileOf('uploaded'), { force: true })
 
   expect(await deploy([...first, ...args], newServer, variables)).toMatchObject(failure(message))
-  expect(read('uploaded')).toBe('')
+  expect([read('uploaded'), readdirSync(fileOf('tmp'))]).toEqual(['', []])
 }
 
 it('saves the settings and the backup for their owner, with one sudo, and only warns of the public address', async () => {
@@ -100,7 +102,9 @@ it('brings the site back from the saved files, unless --backup names another', a
   const back = await deploy(['--yes'], newServer, { QUORUM_ENV_FILE: fileOf('port.env') })
 
   expect(back).toMatchObject(
-    success(/3 days old.*were erased.*disable --now quorum.*"restic backup \{\}".*RESTIC_PASSWORD/s),
+    success(
+      /no bucket.*--env-file=FILE.*3 days old.*were erased.*disable --now quorum.*"restic backup \{\}".*RESTIC_PASSWORD/s,
+    ),
   )
   expect(back.output).not.toContain('hunter2')
   expect(bytesOf('last-upload/community.backup.gz')).toEqual(bytesOf(savedBackup))
@@ -182,36 +186,39 @@ describe('with a bucket', () => {
 
   async function aSiteWithBucket() {
     const { s3, settings: bucket } = await storage.aBucket()
-    const addFolder = async (daysOld: number, content = aBackup(daysOld), owner = site) => {
-      const path = `${newFolderName(owner, new Date())}/${backupNameAt(Date.now() - daysOld * dayMs)}`
-      await s3.putObject(path, content)
-      return path
+    const addCopy = async (folder: string, daysOld: number, content = aBackup(daysOld)) => {
+      await s3.putObject(`${folder}/${backupNameAt(Date.now() - daysOld * dayMs)}`, content)
+      return { folder, content }
     }
+    const addFolder = (daysOld: number, content = aBackup(daysOld), owner = site) =>
+      addCopy(newFolderName(owner, new Date()), daysOld, content)
 
-    return { text: settingsWith(bucket.url), addFolder }
+    return { url: bucket.url, text: settingsWith(bucket.url), addCopy, addFolder }
   }
 
-  it('leaves backups off the laptop, and lets a successor’s server download the newest of this site', async () => {
+  it('saves a backup on the laptop too, and uploads this site’s newest copy for a successor', async () => {
     const { text, addFolder } = await aSiteWithBucket()
     const newest = await addFolder(0.5)
     await addFolder(20)
     await addFolder(0, aBackup(0), { siteUrl: 'https://other.example.org', secret: 'another' })
     await deployToLiveSite(text, aBackup(0))
-    expect(readdirSync(fileOf('.data/online'))).toEqual(['quorum.env'])
+    expect(readdirSync(fileOf('.data/online'))).toEqual(['newest.backup.gz', 'quorum.env'])
 
     rmSync(fileOf('.data'), { recursive: true })
     const back = await deploy(first, newServer, { QUORUM_ENV_FILE: fileOf('left/settings') })
 
     expect(back).toMatchObject(success(/12 hours old/))
-    expect(read('last-upload/bucket-copy')).toBe(newest)
-    expect(read('uploaded')).not.toContain('backup.gz')
+    expect(bytesOf(uploadedBackup)).toEqual(newest.content)
+    expect(readdirSync(fileOf('tmp'))).toEqual([])
     expect(back.output + read('calls')).not.toMatch(/of-the-key|another NEXTAUTH_SECRET/)
 
     const variables = { QUORUM_ENV_FILE: fileOf('handed.env') }
     writeFileSync(fileOf('handed.env'), text.replace('Zk3', 'Zk'))
+    await expectRefusal([], /don’t have their secret/, variables)
     expect(await deploy([...first, '--dry-run'], newServer, variables)).toMatchObject(
       success(/had another NEXTAUTH_SECRET/),
     )
+    rmSync(fileOf(savedBackup))
     writeFileSync(fileOf('handed.env'), text.replaceAll('BACKUP_', 'export BACKUP_'))
     await expectRefusal([], /no bucket in the settings/, variables)
     await expectRefusal([], /BACKUP_BUCKET_URL is ignored/, variables)
@@ -228,20 +235,100 @@ describe('with a bucket', () => {
     await addFolder(1)
     await expectRefusal([], /several current folders.*1\. quorum_.*2\. quorum_.*--bucket-folder/s)
     await expectRefusal(['--bucket-folder', 'typo'], /no backup in typo/)
-    await deploy([...first, '--bucket-folder', older.replace(/\/.*/, '')])
-    expect(read('last-upload/bucket-copy')).toBe(older)
+    await deploy([...first, '--bucket-folder', older.folder])
+    expect(bytesOf(uploadedBackup)).toEqual(older.content)
     expect(read('arguments')).not.toContain('bucket')
   })
 
-  it.each([
-    ['of a newer version', aBackup(0, ['99990101000000_next']), /made by a newer version/],
-    ['that is damaged', Buffer.from('Not a backup'), /is damaged/],
-  ])('refuses a copy %s', async (_, content, message) => {
-    const { text, addFolder } = await aSiteWithBucket()
-    await addFolder(0, content)
-    await deployToLiveSite(text, aBackup(0))
+  it('stops at a copy of a newer version, although an older one is complete', async () => {
+    const { text, addFolder, addCopy } = await aSiteWithBucket()
+    const { folder } = await addFolder(0, aBackup(0, ['99990101000000_next']))
+    await addCopy(folder, 1)
+    await deployToLiveSite(text, aBackup(2))
 
-    await expectRefusal([], message)
+    await expectRefusal([], /made by a newer version/)
+  })
+
+  it('skips damaged copies for the newest complete backup, in their folder or on the laptop', async () => {
+    const { text, addFolder, addCopy } = await aSiteWithBucket()
+    const { folder } = await addFolder(0, Buffer.from('Not a backup'))
+    await addCopy(folder, 1, Buffer.alloc(0))
+    await addCopy(folder, 2, aBackup(2).subarray(0, -20))
+    await addFolder(9)
+    await deployToLiveSite(text, aBackup(30))
+    writeFileSync(fileOf(savedBackup), 'Not a backup')
+    await expectRefusal([], /newest.backup.gz is damaged.*Every copy in \S+ is damaged/s)
+
+    const complete = await addCopy(folder, 12)
+    writeFileSync(fileOf(savedBackup), aBackup(30))
+    expect(await deploy(first)).toMatchObject(success(/12 days old(.*is damaged, so it is skipped){3}/s))
+    expect(bytesOf(uploadedBackup)).toEqual(complete.content)
+
+    const onLaptop = aBackup(5)
+    writeFileSync(fileOf(savedBackup), onLaptop)
+    expect(await deploy(first)).toMatchObject(success(/5 days old/))
+    expect(bytesOf(uploadedBackup)).toEqual(onLaptop)
+  })
+
+  it('asks for a bucket that was added after the last deploy, and only reads it', async () => {
+    const { url, addFolder } = await aSiteWithBucket()
+    const { content } = await addFolder(0)
+    await deployToLiveSite(settings, aBackup(120))
+
+    const skipped = await deploy([], newServer, {}, [
+      ['Enter skips it', ''],
+      ['Go ahead', 'no'],
+    ])
+    expect(skipped).toMatchObject(failure(/To name a bucket.*120 days old/s))
+
+    const back = await deploy([], newServer, {}, [
+      ['Enter skips it', (await aSiteWithBucket()).url],
+      ['The key’s ID', readOnlyKey.keyId],
+      ['The secret key', readOnlyKey.secret],
+      ['or “none”', url],
+      ['The key’s ID', ''],
+      ['The secret key', ''],
+      ['Go ahead', 'yes'],
+    ])
+    expect(back).toMatchObject(success(/has no copies.*minutes? old/s))
+    expect(back.output + read('calls')).not.toContain(readOnlyKey.secret)
+    expect(bytesOf(uploadedBackup)).toEqual(content)
+    for (const value of [site.secret, url, readOnlyKey.secret])
+      expect(read('last-upload/settings.env')).toContain(value)
+  })
+
+  it('offers this domain’s copies to a fresh clone without the secret, and lets --yes neither take nor ignore them', async () => {
+    const { text, addFolder } = await aSiteWithBucket()
+    const { folder, content } = await addFolder(1)
+    writeFileSync(fileOf('bucket.env'), text.replace(settings, ''))
+    const variables = { QUORUM_ENV_FILE: fileOf('bucket.env') }
+    const domain = '--domain=meet.example.org'
+    const fromFreshClone = (args: string[], typed?: Typed) => {
+      rmSync(fileOf('.data'), { recursive: true })
+      return deploy(args, newServer, variables, typed)
+    }
+
+    await expectRefusal([domain], new RegExp(`stop working.*--bucket-folder ${folder}.*--new-site`, 's'), variables)
+
+    await fromFreshClone([...first, domain, '--bucket-folder', folder])
+    expect(bytesOf(uploadedBackup)).toEqual(content)
+
+    expect(await fromFreshClone([...first, domain, '--new-site'])).toMatchObject(success(/starts empty/))
+    expect(read('uploaded') + read('arguments')).not.toMatch(/backup.gz|new-site/)
+    await expectRefusal(['--new-site'], /needs a fresh clone/)
+
+    await fromFreshClone(
+      ['root@192.0.2.1'],
+      [
+        ['which domain', 'Meet.example.org'],
+        ['with this copy', 'yes'],
+      ],
+    )
+    expect(bytesOf(uploadedBackup)).toEqual(content)
+
+    // Someone started an empty site on the domain weeks ago, so the newest folder may be the wrong one.
+    await addFolder(40, aBackup(40), { ...site, secret: 'earlier' })
+    expect(await fromFreshClone([...first, domain])).toMatchObject(failure(/2\. quorum_.*--bucket-folder.*--new-site/s))
   })
 
   it('stops if the bucket can’t be reached, and names the laptop’s backup', async () => {

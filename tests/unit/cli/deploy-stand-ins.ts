@@ -1,10 +1,11 @@
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, delimiter, join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { quorumVersion } from '#lib/cli/serve/running'
+import { answerPrompts, type Typed } from '#tests/server/terminal'
 
 // Runs `npm run deploy` with stand-ins for ssh, scp and npm.
 
@@ -39,7 +40,7 @@ export function prepareStandIns(): void {
   folder = mkdtempSync(join(tmpdir(), 'quorum-deploy-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
 
-  mkdirSync(fileOf('server'))
+  for (const name of ['server', 'tmp']) mkdirSync(fileOf(name))
   const programs = { ssh, scp, sudo: '#!/bin/sh\nexec "$@"', 'npm.js': npm }
   for (const [name, text] of Object.entries(programs)) writeFileSync(fileOf(name), text, { mode: 0o755 })
 }
@@ -63,10 +64,12 @@ export function serverWith(version: string, metadata: object) {
   return { ...newServer, way: 'package', answered: build, metadata: packed, manifest: JSON.stringify({ version }) }
 }
 
+/** With `typed`, the command takes its input for a terminal. */
 export function deploy(
   args: string[],
   facts: object = newServer,
   settings = {},
+  typed?: Typed,
 ): Promise<{ code: number; output: string }> {
   const lines = Object.entries(facts).map(([name, value]) => `${name}=${value}\n`)
   writeFileSync(fileOf('facts'), `Welcome to the server!\n${lines.join('')}`)
@@ -76,15 +79,16 @@ export function deploy(
       PATH: `${folder}${delimiter}${process.env.PATH}`,
       NODE_COMPILE_CACHE: 'tests/.results/compiled',
     },
-    ...{ FOLDER: folder, QUORUM_HOME: folder, npm_execpath: fileOf('npm.js'), ...settings },
+    ...{ FOLDER: folder, TMPDIR: fileOf('tmp'), QUORUM_HOME: folder, npm_execpath: fileOf('npm.js'), ...settings },
   }
 
+  const command = ['--import=./tests/support/network/loopback-names.mjs', 'lib/cli/deploy.ts', ...args]
+  const asTerminal = '--import=data:text/javascript,process.stdin.isTTY=true'
+  if (typed) return answerPrompts(spawn(process.execPath, [asTerminal, ...command], { env }), typed)
+
   return new Promise((done) =>
-    execFile(
-      process.execPath,
-      ['--import=./tests/support/network/loopback-names.mjs', 'lib/cli/deploy.ts', ...args],
-      { env },
-      (error, stdout, stderr) => done({ code: Number(error?.code ?? 0), output: stdout + stderr }),
+    execFile(process.execPath, command, { env }, (error, stdout, stderr) =>
+      done({ code: Number(error?.code ?? 0), output: stdout + stderr }),
     ),
   )
 }

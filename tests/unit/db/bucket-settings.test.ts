@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { regionOf } from '#lib/db/backup/bucket'
-import { readEnv } from '#lib/env'
+import { bucketSettingsOf, readEnv } from '#lib/env'
 
 const withKey = (BACKUP_BUCKET_URL: string) =>
   readEnv({ BACKUP_BUCKET_URL, BACKUP_BUCKET_KEY_ID: 'id', BACKUP_BUCKET_SECRET: 'secret' }, null)
@@ -17,12 +17,23 @@ it.each([
 })
 
 it.each([
+  'copies',
+  'https:/s3.example.org/copies',
   's3://copies',
   'http://s3.example.org/copies',
   'https://id:secret@s3.example.org/copies',
   'https://s3.example.org/copies/folder',
 ])('refuses the address %s', (url) => {
   expect(withKey(url)).toEqual({ ok: false, problems: [expect.stringMatching(/^BACKUP_BUCKET_URL must/)] })
+})
+
+it('takes an address without https://', () => {
+  const BACKUP_BUCKET_URL = 's3.example.org/copies'
+
+  expect(withKey(BACKUP_BUCKET_URL).ok).toBe(true)
+  expect(bucketSettingsOf({ BACKUP_BUCKET_URL, BACKUP_BUCKET_KEY_ID: 'id', BACKUP_BUCKET_SECRET: 'secret' })?.url).toBe(
+    'https://s3.example.org/copies',
+  )
 })
 
 it('needs both parts of the key', () => {

@@ -1,0 +1,32 @@
+import type { Client } from 'pg'
+import { newClient } from '#lib/db/connection'
+import { newId } from '#lib/ids'
+
+// A live site's restore in the audit log. Uses plain SQL, as `restore` and `backup` may have no Prisma client.
+
+/** Also queues the job that emails the organizers. This must work on every release's schema, since migrations come later. */
+export async function recordRestore(client: Client, madeAt: string): Promise<void> {
+  await client.query(
+    `INSERT INTO public."AuditEntry" ("id", "at", "act", "subject", "detail") VALUES ($1, now(), 'backup-restored', 'site', $2)`,
+    [newId(), { by: 'command-line', madeAt }],
+  )
+  await client.query(`SELECT graphile_worker.add_job('tell-of-restore', job_key := 'tell-of-restore')`)
+}
+
+/** The id of the last restore's entry, and the time of its backup. */
+export type LastRestore = { id: string; madeAt: Date }
+
+export const lastRestoreSql = `
+  SELECT "id", ("detail"->>'madeAt')::timestamptz AS "madeAt" FROM public."AuditEntry"
+   WHERE "act" = 'backup-restored' ORDER BY "at" DESC LIMIT 1`
+
+export async function readRestoredBackupTime(databaseUrl: string): Promise<number | undefined> {
+  const client = newClient(databaseUrl, 'quorum-backup')
+  await client.connect()
+  try {
+    const { rows } = await client.query<LastRestore>(lastRestoreSql)
+    return rows[0]?.madeAt.getTime()
+  } finally {
+    await client.end()
+  }
+}
