@@ -21,7 +21,7 @@ export function BackupPrivacyText({ daily, bucketDays }: { daily: boolean; bucke
       </p>
       <p>
         {t(
-          'A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the newest one. After you delete your account, your data stays in a backup until then. Copies stored elsewhere follow their own rules.',
+          'A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the newest one. After you delete your account, your data stays in a backup until then. The people who run this site may keep further copies for longer.',
         )}
       </p>
       {bucketDays ? (

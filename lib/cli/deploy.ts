@@ -29,7 +29,6 @@ const options = {
   ...setupOptions,
   force: { type: 'boolean' },
   'bucket-folder': { type: 'string' },
-  'new-site': { type: 'boolean' },
 } as const
 
 const lockFile = join(home, '.data', 'deploy.lock')
@@ -176,7 +175,6 @@ async function upgrade({ flags, connection, server, files, version }: Deploy, in
 function setupArgumentsOf({
   force: _force,
   'bucket-folder': _folder,
-  'new-site': _newSite,
   backup: _backup,
   'smtp-password-file': _file,
   ...passed

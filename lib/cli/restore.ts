@@ -4,6 +4,7 @@ import { formatCount, printStep, runCommand } from '#lib/cli/command/steps'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { type RestoreResult, restoreBackup } from '#lib/db/backup/restore'
 import { describeLinksToLocalSite } from '#lib/db/links-to-local-site'
+import { hourMs } from '#lib/time/lengths'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.
 
@@ -20,7 +21,7 @@ await runCommand(async (lifecycle) => {
     throw new Refusal(`Name the backup: ${formatCliCommand('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
   const env = await connectDatabase(lifecycle)
-  const { madeAt, rows, migrated, goesOnline, tokens, access } = await lifecycle.open(() =>
+  const { madeAt, rows, migrated, isFromLocalMode, tokens, access } = await lifecycle.open(() =>
     restoreBackup(env.directUrl, typedPath(file)),
   )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
@@ -29,10 +30,11 @@ await runCommand(async (lifecycle) => {
   const links = env.mode === 'production' ? await describeLinksToLocalSite(env) : null
   if (links) console.log(`\n${links}`)
 
-  if (goesOnline) return
-
-  printWhatToRedo({ access, tokens })
-  if (env.mode === 'production') console.log('Once the site runs, it emails the organizers what else to redo.')
+  // A first deploy has only just made its backup.
+  const isFirstDeploy = env.mode === 'production' && isFromLocalMode && Date.now() - Date.parse(madeAt) < hourMs
+  if (!isFirstDeploy) printWhatToRedo({ access, tokens })
+  if (env.mode === 'production' && !isFromLocalMode)
+    console.log('Once the site runs, it emails the organizers what else to redo.')
 })
 
 function printWhatToRedo({ access, tokens }: Pick<RestoreResult, 'access' | 'tokens'>): void {

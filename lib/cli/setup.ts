@@ -121,8 +121,7 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
   const saved = readEnvironmentText(readStartingSettings())
   const isFirstRun = isDeploy || !(await succeeds('systemctl', 'is-enabled', 'quorum'))
 
-  const known = withEnvironment(saved)
-  const settings = await askForSettings({ ...flags, yes: !isInteractive }, known, ask, {
+  const settings = await askForSettings({ ...flags, yes: !isInteractive }, withEnvironment(saved), ask, {
     isFirstRun,
     ...(isInteractive && { tryMailServer: (url, site) => checkMailServer(url, site, { isInSetup: true }) }),
   })
@@ -132,10 +131,11 @@ async function askQuestions(flags: Flags, ask: Ask, isInteractive: boolean): Pro
     ',',
   )
 
-  if (isFirstRun && !flags.backup && !isSameBucket(settings, known)) await confirmLeavingCopies(env, ask)
-
   const backup = await obtainBackup(flags, env, ask, isFirstRun)
   if (!backup) refuseToLeaveDataBehind(settings)
+
+  const mayOverlookCopies = isFirstRun && !isSameBucket(settings, saved) && !flags['new-site']
+  if (isInteractive && mayOverlookCopies) await confirmLeavingCopies(env, backup, ask)
 
   if (flags['own-proxy']) settings.SETUP_PROXY = 'own'
   const ownProxy = settings.SETUP_PROXY === 'own' || (await hasOtherProxy())

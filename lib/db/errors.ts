@@ -18,3 +18,6 @@ export class BackupError extends Error {
 
 /** A file that could be read isn't a complete backup, so another try won't help. */
 export class DamagedBackupError extends BackupError {}
+
+/** A newer version of Quorum made the backup. */
+export class NewerBackupError extends BackupError {}

@@ -29,6 +29,7 @@ const helpByCommand = {
       ['--organizer ADDRESS', 'who gets the test email and the link to sign in'],
       ['--backup FILE', 'a backup to start from'],
       ['--copy-to PLACE', 'for copies of backups: a folder, or a command with {} for the file'],
+      ['--new-site', 'start a new site, although the bucket has copies of its domain'],
       ['--own-proxy', 'leave Caddy alone, and print what your proxy needs'],
       ['--dry-run', 'check this server and print the plan, and change nothing'],
       ['--yes', 'ask nothing, and go ahead'],
@@ -103,7 +104,6 @@ const deployHelp = {
     ...(helpByCommand.setup?.options ?? []).filter(([usage]) => usage !== '--dry-run'),
     ['--dry-run', 'check the server and say what would go there, and change nothing'],
     ['--bucket-folder NAME', 'after a lost server: the bucket’s folder whose newest good backup is restored'],
-    ['--new-site', 'start a new site, although the bucket has copies of its domain'],
     ['--force', 'upgrade even if the server has a newer or another commit'],
   ],
 }

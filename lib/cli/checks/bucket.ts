@@ -27,7 +27,7 @@ async function tryWithTestFile(settings: BucketSettings): Promise<Finding> {
     if (!(await bucket.list(folder)).includes(path))
       return problem('This address took a file, but doesn’t list it. Check the bucket’s address and name.')
 
-    await bucket.readStart(path, 1)
+    await bucket.readText(path)
     if (await isPublic(`${settings.url.replace(/\/$/, '')}/${path}`))
       return problem('Anyone can read this bucket’s files, and backups hold people’s data. Make it private.')
 
@@ -74,7 +74,7 @@ export async function checkBucket(backups: string, settings: BucketSettings, env
 export async function describeOtherFolders(backups: string, env: Env): Promise<string[]> {
   if (!env.backupBucket) return []
 
-  const { copied, ownFolder, restoredBackupAt = 0 } = await readCopyState(backups, env.backupBucket)
+  const { copied, ownFolder, restoredBackupMadeAt = 0 } = await readCopyState(backups, env.backupBucket)
   const lastCopies = await findNewestCopies(new Bucket(env.backupBucket), env).catch(() => [])
   // 0.10.0 didn't save its folder here.
   const own = lastCopies.find(({ folder, name }) => (ownFolder ? folder === ownFolder : copied.includes(name)))
@@ -83,10 +83,10 @@ export async function describeOtherFolders(backups: string, env: Env): Promise<s
     .filter((copy) => copy !== own)
     .map(({ folder, madeAt }) => {
       const described = `${folder} (last copy ${formatTime(madeAt)})`
-      const isReplaced = own && isNamedForSecret(folder, env.secret) && +madeAt <= restoredBackupAt
+      const isReplaced = own && isNamedForSecret(folder, env.secret) && +madeAt <= restoredBackupMadeAt
 
       return isReplaced
         ? `Once the site looks right, delete the bucket’s old folder ${described}, unless another server uses it. Erased people stay in it.`
-        : `The bucket also has the folder ${described}, which may have data that this site lacks.`
+        : `The bucket also has the folder ${described}, which may have data that this site lacks. Erased people stay in it.`
     })
 }

@@ -1,7 +1,7 @@
 import { tryBucket } from '#lib/cli/checks/bucket'
 import { type Finding, problem } from '#lib/cli/checks/finding'
 import { type BucketSettings, bucketSettingsOf } from '#lib/env'
-import { checkBucketUrl, settingProblemsOf } from '../../env-rules.mjs'
+import { checkBucketUrl, settingProblemsOf, withScheme } from '../../env-rules.mjs'
 import type { Ask, Settings } from './questions.ts'
 
 const introduction = `
@@ -48,7 +48,7 @@ async function askOnce(known: Settings, ask: Ask): Promise<Settings> {
   }
 
   return {
-    BACKUP_BUCKET_URL: typed,
+    BACKUP_BUCKET_URL: withScheme(typed),
     BACKUP_BUCKET_KEY_ID: await ask('The key’s ID', last.BACKUP_BUCKET_KEY_ID),
     BACKUP_BUCKET_SECRET: (await ask('The secret key', last.BACKUP_BUCKET_SECRET, { secret: true })).trim(),
     BACKUP_BUCKET_REGION: last.BACKUP_BUCKET_REGION,

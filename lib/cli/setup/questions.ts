@@ -31,6 +31,7 @@ export const setupOptions = {
   backup: text,
   'copy-to': text,
   'own-proxy': flag,
+  'new-site': flag,
   'dry-run': flag,
   yes: flag,
 }

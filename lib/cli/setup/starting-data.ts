@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { dataFolder, formatCliCommand } from '#lib/cli/command/data-folder'
+import { dataFolder, formatCliCommand, typedPath } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { formatTime, printStep } from '#lib/cli/command/steps'
 import { Bucket } from '#lib/db/backup/bucket'
@@ -54,8 +54,13 @@ async function hasExternalData({ directUrl }: Env): Promise<boolean> {
   return hasRows(directUrl)
 }
 
-/** A fresh clone doesn't know that its site was online, and may name the old bucket only here. */
-export async function confirmLeavingCopies(env: Env, ask: Ask): Promise<void> {
+/**
+ * Asks before a site starts empty, or with a laptop's data, beside copies of its domain. A fresh clone doesn't know that
+ * its site was online, and may name the old bucket only here.
+ */
+export async function confirmLeavingCopies(env: Env, backup: string, ask: Ask): Promise<void> {
+  if (backup && (await verifyBackup(typedPath(backup))).head.mode !== 'local') return
+
   const [newest] = env.backupBucket ? await findNewestCopies(new Bucket(env.backupBucket), env) : []
   if (!newest) return
 

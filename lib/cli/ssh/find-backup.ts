@@ -7,14 +7,14 @@ import type { Settings, Flags as SetupFlags } from '#lib/cli/setup/questions'
 import { Bucket } from '#lib/db/backup/bucket'
 import { type BucketCopy, findNewestCopies, listCopies } from '#lib/db/backup/bucket-folders'
 import { assertKnownVersion, verifyBackup } from '#lib/db/backup/restore'
-import { DamagedBackupError } from '#lib/db/errors'
+import { DamagedBackupError, NewerBackupError } from '#lib/db/errors'
 import { bucketSettingsOf } from '#lib/env'
 import { chooseFolder } from './choose-folder.ts'
 import { savedBackupFile } from './saved-site.ts'
 
 // Which backup a site comes back from.
 
-export type Flags = SetupFlags & { 'bucket-folder'?: string; 'new-site'?: boolean }
+export type Flags = SetupFlags & { 'bucket-folder'?: string }
 
 /** A verified file on the laptop. It has `copy` if it was downloaded from the bucket. */
 export type Backup = { file: string; madeAt: Date; copy?: BucketCopy }
@@ -40,7 +40,7 @@ export async function findBackup(search: Search): Promise<Backup | null> {
   const downloaded = await downloadNewestCopy(search).catch((error: Error) => {
     const other = savedAt
       ? `\nTo use the laptop’s backup of ${formatTime(savedAt)} instead: --backup ${savedBackupFile}`
-      : '\nThe bucket’s settings are in .data/online/quorum.env, or your --env-file. To go on without it: --backup FILE, or --new-site for a site that was never online.'
+      : '\nSaved settings are in .data/online/quorum.env, or your --env-file. To go on without the bucket: --backup FILE, or --new-site for a site that was never online.'
     throw error instanceof Refusal ? error : new Refusal(`${error.message} Nothing was changed.${other}`)
   })
 
@@ -49,7 +49,8 @@ export async function findBackup(search: Search): Promise<Backup | null> {
 
 /** Null if there is no copy, or if the laptop's backup is to be used. */
 async function downloadNewestCopy(search: Search): Promise<Backup | null> {
-  const bucket = openBucket(search.settings)
+  const { settings, savedAt, downloadFile } = search
+  const bucket = openBucket(settings)
   const folder = bucket && (await findFolder(bucket, search))
   if (!bucket || !folder) return null
 
@@ -57,13 +58,15 @@ async function downloadNewestCopy(search: Search): Promise<Backup | null> {
   const [newest] = copies
   if (!newest) throw new Refusal(`The bucket has no backup in ${folder}. Nothing was changed.`)
 
-  // Whoever chooses a folder that ends before the laptop's backup doesn't want that backup.
-  const fallbackAt = isNewer(search.savedAt, newest) ? null : search.savedAt
-  for (const copy of copies.filter((one) => !isNewer(fallbackAt, one))) {
-    const backup = await downloadUnlessDamaged(bucket, copy, search.downloadFile)
+  // Only a person's choice gives a folder that ends before the laptop's backup, and that choice stands.
+  const mayUseLaptop = savedAt !== null && !isNewer(savedAt, newest)
+  for (const copy of copies) {
+    if (mayUseLaptop && isNewer(savedAt, copy)) break
+
+    const backup = await downloadUnlessDamaged(bucket, copy, downloadFile)
     if (backup) return backup
   }
-  if (fallbackAt) return null
+  if (mayUseLaptop) return null
 
   throw new Refusal(
     `Every copy in ${folder} is damaged. Nothing was changed. Name another folder with --bucket-folder NAME, or add --backup FILE.`,
@@ -110,12 +113,15 @@ async function downloadUnlessDamaged(bucket: Bucket, copy: BucketCopy, file: str
 }
 
 async function verifyFile(file: string, shownName = file): Promise<Backup> {
-  const { head } = await verifyBackup(file)
-  await assertKnownVersion(head, file).catch(() => {
+  try {
+    const { head } = await verifyBackup(file)
+    await assertKnownVersion(head, file)
+    return { file, madeAt: new Date(head.madeAt) }
+  } catch (error) {
+    if (!(error instanceof NewerBackupError)) throw error
+
     throw new Refusal(
       `${shownName} was made by a newer version of Quorum. Nothing was changed. Run git pull, and deploy again.`,
     )
-  })
-
-  return { file, madeAt: new Date(head.madeAt) }
+  }
 }

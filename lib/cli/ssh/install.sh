@@ -92,6 +92,8 @@ first() {
     refuse 'Another deploy has just put a site online here. Nothing was changed. Run the same command again to upgrade it.'
   fi
 
+  # A deploy that stopped at its questions may have left the bucket's copy.
+  case " $* " in *' --new-site '*) [ -e $unit ] || rm -f $state/unfinished/community.backup.gz ;; esac
   keep_backup
   install_npm
   keep_tarball

@@ -12,8 +12,10 @@ const aboutOldServer = `If the old server still exists, stop here, or both will 
       sudo quorum backup /tmp/move && sudo chown -R $USER /tmp/move
     Copy that backup to this computer, and pass it with --backup FILE.`
 
-const aboutOtherSecret =
-  'Warning: that site had another NEXTAUTH_SECRET. Unless you correct it, links in sent emails and personal calendars stop working.'
+const lostWithSecret =
+  'Links in sent emails will stop working, and so will personal calendars and the signatures of webhooks'
+
+const aboutOtherSecret = `Warning: that site had another NEXTAUTH_SECRET. ${lostWithSecret}, unless you correct it.`
 
 /** What someone must know before a site comes back. */
 export function describeRecovery({ settings, backup, passesOverNewer }: Recovery, domain: string): string {
@@ -39,10 +41,7 @@ function describeSettings(settings: Settings): string[] {
   const others = Object.keys(settings).filter((name) => !siteVariableNames.includes(name) && !name.startsWith('SETUP_'))
   const points: string[] = []
 
-  if (!secret)
-    points.push(
-      'Links in sent emails will stop working, unless you pass the old settings with --env-file=FILE. So will personal calendars and the signatures of webhooks.',
-    )
+  if (!secret) points.push(`${lostWithSecret}, unless you pass the old settings with --env-file=FILE.`)
   if (copy) {
     const use = isCopyCommand(copy)
       ? 'runs this command, so install and set up its programs'

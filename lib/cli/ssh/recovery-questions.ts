@@ -12,7 +12,7 @@ const howToNameBucket =
   'To name a bucket, put BACKUP_BUCKET_URL, BACKUP_BUCKET_KEY_ID and BACKUP_BUCKET_SECRET into a file, and add --env-file=FILE.'
 
 /** Someone may have added a bucket on the server since the last deploy. Returns its settings, if any. */
-export async function askForMissingBucket(known: Settings, flags: Flags): Promise<Settings> {
+export async function askForLostServersBucket(known: Settings, flags: Flags): Promise<Settings> {
   console.log('\nThe settings on this computer have no bucket. If the lost server had one, the newest backup is there.')
 
   const answers = mayAsk(flags) ? await askUntilBucketPasses(known, askInTerminal, checkHasCopies) : {}
@@ -24,7 +24,7 @@ export async function askForMissingBucket(known: Settings, flags: Flags): Promis
   return {}
 }
 
-/** A file from a release before 0.10.0 doesn't say so. Scripts start new sites with such files, so --yes only warns. */
+/** A live site's settings from before 0.10.0 look like a new site's. Scripts start new sites with such files, so --yes only warns. */
 export async function askWhetherOnlineBefore({ NEXTAUTH_SECRET }: Settings, flags: Flags): Promise<boolean> {
   if (!NEXTAUTH_SECRET) return false
 
@@ -51,5 +51,5 @@ async function confirmWithoutSecret(folder: string, flags: Flags): Promise<void>
   throw new Refusal(`Nothing was changed: the bucket has copies of this domain, but these settings don’t have their secret.
   - To take them, add --bucket-folder ${folder}
   - To take another backup, add --backup FILE
-  - To start anew, and leave them in the bucket, add --new-site`)
+  - To start anew, and leave them in the bucket, use a fresh clone and --new-site`)
 }

@@ -11,7 +11,7 @@ import { decodeFile, readEnvironmentText } from '../bootstrap/env-file.mjs'
 import { readEnvFileOption } from '../bootstrap/settings.mjs'
 import { type Address, hasBegunDeployTo, hasFinishedDeploy } from './address.ts'
 import { type Backup, type Flags, findBackup, isNewer } from './find-backup.ts'
-import { askForMissingBucket, askWhetherOnlineBefore } from './recovery-questions.ts'
+import { askForLostServersBucket, askWhetherOnlineBefore } from './recovery-questions.ts'
 import { isSavedSite, readSavedBackupTime, savedSettingsFile } from './saved-site.ts'
 
 // Brings a site that was online before to an empty server. The laptop decides, so that a refusal installs nothing.
@@ -37,10 +37,15 @@ export async function findRecovery(
   obtainDomain: () => Promise<string>,
 ): Promise<Recovery | null> {
   const known = readSettingsText()
-  await assertUsableSettings(known, flags)
-  if (flags['new-site']) return null
+  if (flags['new-site']) {
+    assertMayStartAnew(known, flags)
+    return null
+  }
 
-  const text = await withMissingBucket(known, flags)
+  if (hasOnlineMarker(known)) assertValidSettings(readEnvironmentText(known))
+  await refuseSecondSite(readEnvironmentText(known), flags)
+
+  const text = await askForBucketIfMissing(known, flags)
   const settings = readEnvironmentText(text)
   const savedAt = isSavedSite(settings) ? await readSavedBackupTime() : null
   const backup = await findBackup({
@@ -50,8 +55,9 @@ export async function findRecovery(
     savedAt,
     downloadFile: join(files, uploadedBackupName),
   })
-  if (backup && (backup.copy || settings.NEXTAUTH_SECRET || hasFinishedDeploy()))
-    return { text, settings, backup, passesOverNewer: isNewer(savedAt, backup) }
+  // A fresh clone's --backup alone is only the data that a new site starts with.
+  const isOfEarlierSite = backup?.copy || settings.NEXTAUTH_SECRET || hasFinishedDeploy()
+  if (backup && isOfEarlierSite) return { text, settings, backup, passesOverNewer: isNewer(savedAt, backup) }
 
   if (!wasOnline(text) && !(await askWhetherOnlineBefore(settings, flags))) return null
   if (settings.DATABASE_URL) return { text, settings, backup: null, passesOverNewer: false }
@@ -65,22 +71,18 @@ export async function findRecovery(
 
 const wasOnline = (settingsText: string) => hasFinishedDeploy() || hasOnlineMarker(settingsText)
 
-async function assertUsableSettings(text: string, flags: Flags): Promise<void> {
-  if (flags['new-site'] && flags['bucket-folder']) throw new Refusal('Use either --new-site or --bucket-folder.')
-  if (flags['new-site'] && wasOnline(text))
+function assertMayStartAnew(text: string, flags: Flags): void {
+  if (flags['bucket-folder']) throw new Refusal('Use either --new-site or --bucket-folder.')
+  if (wasOnline(text))
     throw new Refusal('--new-site needs a fresh clone, and settings without SETUP_WAS_ONLINE. Nothing was changed.')
-
-  const settings = readEnvironmentText(text)
-  if (hasOnlineMarker(text)) assertValidSettings(settings)
-  await refuseSecondSite(settings, flags)
 }
 
-async function withMissingBucket(text: string, flags: Flags): Promise<string> {
+async function askForBucketIfMissing(text: string, flags: Flags): Promise<string> {
   const settings = readEnvironmentText(text)
   const searchesBucket = !flags.backup && (wasOnline(text) || flags['bucket-folder'])
   if (!searchesBucket || settings.BACKUP_BUCKET_URL) return text
 
-  return withSettings(text, await askForMissingBucket(settings, flags))
+  return withSettings(text, await askForLostServersBucket(settings, flags))
 }
 
 /** After a deploy that stopped, the settings are sent again, since someone may have corrected them. */

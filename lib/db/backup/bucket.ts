@@ -16,6 +16,8 @@ const maxBytes = 5e9
 const answerTimeoutMs = 30_000
 const slowestBytesPerMs = 50
 
+type Purpose = 'list files' | 'save a file' | 'read a file' | 'delete files and their versions'
+
 /** A storage that speaks S3. Each method throws a BackupError that says what to do, and never has the key. */
 export class Bucket {
   readonly #settings: BucketSettings
@@ -60,8 +62,8 @@ export class Bucket {
     return this.#call('read a file', save, hourMs)
   }
 
-  readStart(path: string, bytes: number): Promise<ArrayBuffer> {
-    return this.#call('read a file', async (s3) => (await s3.getObjectRaw(path, false, 0, bytes)).arrayBuffer())
+  readText(path: string): Promise<string> {
+    return this.#call('read a file', async (s3) => (await s3.getObjectRaw(path)).text())
   }
 
   /** Deletes each version of the chosen files. Where a storage keeps versions, as Backblaze always does, a plain delete only hides a file. */
@@ -72,7 +74,7 @@ export class Bucket {
     })
   }
 
-  async #call<T>(purpose: string, work: (s3: S3mini) => Promise<T>, timeoutMs = answerTimeoutMs): Promise<T> {
+  async #call<T>(purpose: Purpose, work: (s3: S3mini) => Promise<T>, timeoutMs = answerTimeoutMs): Promise<T> {
     const { url, keyId, secret, region } = this.#settings
     const s3 = new S3mini({
       endpoint: url,
@@ -147,7 +149,6 @@ const checkKey = `Check the key, and that it may list, read, write and delete in
 const setRegion = 'Check the key’s ID, or set BACKUP_BUCKET_REGION to the bucket’s region.'
 
 const adviceByCode: Partial<Record<string, string>> = {
-  AccessDenied: `${checkKey} At Backblaze, the account may be full: see its Caps & Alerts. At AWS, the key also needs s3:ListBucketVersions and s3:DeleteObjectVersion.`,
   InvalidAccessKeyId: 'Check the key’s ID, and the region in the address. Backblaze’s master key doesn’t work.',
   InvalidBucketName: checkAddress,
   RequestTimeTooSkewed: 'Correct this machine’s clock.',
@@ -164,12 +165,20 @@ const adviceByStatus: Partial<Record<number, string>> = {
   501: checkAddress,
 }
 
+/** Further causes of a 403, which no code tells apart from a wrong key. */
+const otherCausesOf403: Partial<Record<Purpose, string>> = {
+  'save a file': 'At Backblaze, the account may be full: see its Caps & Alerts.',
+  'read a file': 'At Backblaze, the day’s downloads may be used up: see its Caps & Alerts.',
+  'delete files and their versions': 'At AWS, the key also needs s3:ListBucketVersions and s3:DeleteObjectVersion.',
+}
+
 /** Quotes only codes: the text of a storage's answer can repeat the key's ID. */
-function describeFailure(error: unknown, purpose: string): string {
+function describeFailure(error: unknown, purpose: Purpose): string {
   if (error instanceof S3ServiceError) {
     const code = /^[A-Za-z]{1,40}$/.exec(error.code ?? '')?.[0] ?? 'Unknown'
     const advice = adviceByCode[code] ?? adviceByStatus[error.status] ?? 'The storage may be down or full.'
-    return `The bucket refused to ${purpose} (${error.status} ${code}). ${advice}`
+    const otherCause = error.status === 403 && otherCausesOf403[purpose]
+    return [`The bucket refused to ${purpose} (${error.status} ${code}).`, advice, otherCause].filter(Boolean).join(' ')
   }
 
   const { code, cause, name } = error as { code?: unknown; cause?: { code?: unknown }; name: string }

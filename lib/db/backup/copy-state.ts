@@ -12,9 +12,9 @@ export const bucketKeepDays = 30
 export type CopyTarget = BucketSettings | string
 
 /** For `doctor`, which doesn't open the database: its folder in the bucket, and the time of the backup that it came from. */
-export type DatabaseOrigin = { ownFolder?: string; restoredBackupAt?: number | undefined }
+export type DatabaseFacts = { ownFolder?: string; restoredBackupMadeAt?: number | undefined }
 
-type CopyState = { copied: string[]; error: string | null; triedAt: number } & DatabaseOrigin
+type CopyState = { copied: string[]; error: string | null; triedAt: number } & DatabaseFacts
 
 export function copyTargetsOf({ backupBucket, backupCopy }: Env): CopyTarget[] {
   return [backupBucket, backupCopy].filter((target) => target !== null)

@@ -5,7 +5,7 @@ import type { Env } from '#lib/env'
 import { dayMs, hourMs } from '#lib/time/lengths'
 import { Bucket } from './bucket.ts'
 import { ensureOwnFolder, listCopies, parseCopyPath } from './bucket-folders.ts'
-import { bucketKeepDays, copyLockIn, type DatabaseOrigin, readCopyState, saveCopyState } from './copy-state.ts'
+import { bucketKeepDays, copyLockIn, type DatabaseFacts, readCopyState, saveCopyState } from './copy-state.ts'
 import { readRestoredBackupTime } from './record-restore.ts'
 import { findNewestBackup } from './save-and-rotate.ts'
 
@@ -19,11 +19,11 @@ export async function copyToBucket(backups: string, env: Env, now: Date, signal?
     if ((await readCopyState(backups, settings)).copied.includes(newest)) return null
 
     let error: string | null = null
-    let origin: DatabaseOrigin = {}
+    let facts: DatabaseFacts = {}
     try {
       const bucket = new Bucket(settings, signal)
       const folder = await ensureOwnFolder(env, now)
-      origin = { ownFolder: folder, restoredBackupAt: await readRestoredBackupTime(env.directUrl) }
+      facts = { ownFolder: folder, restoredBackupMadeAt: await readRestoredBackupTime(env.directUrl) }
       await uploadOnce(bucket, folder, join(backups, newest))
       await deleteOldCopies(bucket, folder, now)
     } catch (failure) {
@@ -31,7 +31,7 @@ export async function copyToBucket(backups: string, env: Env, now: Date, signal?
       error = `${(failure as Error).message} The settings are BACKUP_BUCKET_*, which sudo quorum setup asks for.`
     }
 
-    await saveCopyState(backups, settings, { copied: error ? [] : [newest], error, triedAt: +now, ...origin })
+    await saveCopyState(backups, settings, { copied: error ? [] : [newest], error, triedAt: +now, ...facts })
     return error
   }
   // The site and `npm run backup` both copy.

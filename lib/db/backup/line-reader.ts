@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
 import { createGunzip } from 'node:zlib'
-import { BackupError, DamagedBackupError } from '#lib/db/errors'
+import { BackupError, DamagedBackupError, NewerBackupError } from '#lib/db/errors'
 import { type BackupFooter, type BackupHeader, endOfRows, type TableHeader } from './backup.ts'
 
 const newLine = 0x0a
@@ -17,7 +17,7 @@ export class BackupLines {
   async head(): Promise<BackupHeader> {
     const head = (await this.#json()) as Partial<BackupHeader>
     if (Number(head.quorum) > 1)
-      throw new BackupError(`${this.#file} was made by a newer version. Upgrade Quorum here and try again.`)
+      throw new NewerBackupError(`${this.#file} was made by a newer version. Upgrade Quorum here and try again.`)
     if (head.quorum !== 1 || !Array.isArray(head.migrations)) throw this.#foreign()
     return head as BackupHeader
   }

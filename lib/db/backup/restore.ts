@@ -2,7 +2,7 @@ import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { listenerName } from '#lib/db/connection'
-import { BackupError, DamagedBackupError } from '#lib/db/errors'
+import { BackupError, DamagedBackupError, NewerBackupError } from '#lib/db/errors'
 import type { SiteAccess } from '#lib/db/generated/client'
 import { unlockAllJobs } from '#lib/db/job-queue-sql'
 import {
@@ -27,8 +27,7 @@ export type RestoreResult = {
   madeAt: string
   rows: number
   migrated: string[]
-  /** Whether a community moves from local mode to production, which loses nothing. */
-  goesOnline: boolean
+  isFromLocalMode: boolean
   tokens: RestoredToken[]
   access: SiteAccess
 }
@@ -65,7 +64,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     madeAt: head.madeAt,
     rows: end.rows,
     migrated,
-    goesOnline: isFromLocalMode && !isLocal,
+    isFromLocalMode,
     tokens: await withMigrationLock(databaseUrl, listRestoredAccessTokens),
     access: await withMigrationLock(databaseUrl, readRestoredAccess),
   }
@@ -76,7 +75,7 @@ export async function assertKnownVersion(head: BackupHeader, file: string): Prom
   const known = await migrationNames()
   const unknown = head.migrations.filter((name) => !known.includes(name))
   if (unknown.length > 0)
-    throw new BackupError(
+    throw new NewerBackupError(
       `${file} was made by a newer version (${unknown.at(-1)}). Upgrade Quorum here to that version and try again.`,
     )
 }

@@ -72,13 +72,14 @@ export const restoreMails: Pick<MailTemplates, 'site-restored'> = {
 
 function whatToRedo(site: SiteView): string[] {
   return [
+    t('If the site only moved to another server, there is nothing to redo.'),
     t('Repeat later cancellations and changes first. Until then, guests get reminders for the events as they were.'),
     t(
       'Check scheduled invitations and messages. Those that were sent after the backup go out again, and some may have already.',
     ),
     t('Ask guests who RSVPed or canceled later to do it again. Links for those new RSVPs no longer work.'),
     t(
-      'People who unsubscribed, were removed, or deleted their account since then are back. So are revoked access tokens.',
+      'People who unsubscribed, were removed, or deleted their account since then are back. So are earlier roles and revoked access tokens.',
     ),
     ...(isMembersOnly(site) ? [] : [t('The site is public. If you had made it for members only, do that again.')]),
   ]

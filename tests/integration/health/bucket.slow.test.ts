@@ -139,7 +139,8 @@ it('advises deleting no folder if the site was never restored', async () => {
 
 it('asks before a new site starts beside copies of its domain', async () => {
   vi.spyOn(console, 'log').mockImplementation(() => undefined)
-  const answer = (typed: string) => confirmLeavingCopies(env(), async (_question, suggestion) => typed || suggestion)
+  const answer = (typed: string) =>
+    confirmLeavingCopies(env(), '', async (_question, suggestion) => typed || suggestion)
   await expect(answer('')).resolves.toBeUndefined()
 
   const path = `${newFolderName({ ...env(), secret: 'lost' }, new Date())}/${daysOld(1)}`
@@ -147,6 +148,12 @@ it('asks before a new site starts beside copies of its domain', async () => {
 
   await expect(answer('')).rejects.toThrow(`download ${path}, and add --backup FILE`)
   await expect(answer('yes')).resolves.toBeUndefined()
+
+  const withBackup = async () =>
+    confirmLeavingCopies(env(), (await saveBackup(backups(), env().directUrl)).file, async () => 'no')
+  await expect(withBackup()).rejects.toThrow('To bring that site back')
+  vi.stubEnv('SITE_URL', env().siteUrl)
+  await expect(withBackup()).resolves.toBeUndefined()
 })
 
 it('is named on the privacy page, if the site has one', async () => {
@@ -262,7 +269,7 @@ it('reports a key that may not delete versions, and uploads only once meanwhile'
 
   for (const minutes of [0, 5]) await copy(minutes)
 
-  expect(await copyProblem()).toContain('refused to delete files and their versions')
+  expect(await copyProblem()).toMatch(/refused to delete files and their versions.*s3:ListBucketVersions/)
   expect(await stored()).toHaveLength(1)
 })
 
@@ -288,11 +295,7 @@ describe('trying a bucket', () => {
   it.each([
     ['a wrong secret', async () => ({ secret: 'not-the-secret' }), /403 SignatureDoesNotMatch\). Check the key/],
     ['a wrong ID', async () => ({ keyId: 'not-the-id' }), /403 InvalidAccessKeyId\). Check the key’s ID/],
-    [
-      'a key that only reads',
-      async () => readOnlyKey,
-      /refused to save a file \(403.*address and name.*may be full.*ListBucketVersions/,
-    ],
+    ['a key that only reads', async () => readOnlyKey, /refused to save a file \(403.*address and name.*may be full/],
     [
       'no storage',
       async () => ({ url: `http://127.0.0.1:${await freePort()}/copies` }),

@@ -314,7 +314,8 @@ describe('with a bucket', () => {
     expect(bytesOf(uploadedBackup)).toEqual(content)
 
     expect(await fromFreshClone([...first, domain, '--new-site'])).toMatchObject(success(/starts empty/))
-    expect(read('uploaded') + read('arguments')).not.toMatch(/backup.gz|new-site/)
+    expect(read('uploaded')).not.toContain('backup.gz')
+    expect(read('arguments')).toContain('--new-site')
     await expectRefusal(['--new-site'], /needs a fresh clone/)
 
     await fromFreshClone(

@@ -5,7 +5,7 @@ import { readSources } from '#tests/architecture/files'
 
 /** Variables that operators do not set: those of tools, tests, and between our own processes. */
 const ours =
-  /^(?:NODE_ENV|NODE_OPTIONS|PATH|COMSPEC|INIT_CWD|SUDO_USER|DEBUG|FAKETIME(?:_TIMESTAMP_FILE)?|CHROMIUM_PATH|QUORUM_(?:STARTED_AT|BACKUP_IS_CURRENT|BUILDS?|CONTAINER|DEPLOY(?:_DOMAIN)?|ENV_FILE|HOME|KEEPER|NEEDS_SITE_URL|PROGRAMS|SUCCEEDS|TYPED_IN|VOLUME)|MAMBA_ROOT_PREFIX|npm_\w+|PRISMA_\w+|__NEXT_\w+|NEXT\w*)$/
+  /^(?:NODE_ENV|NODE_OPTIONS|PATH|COMSPEC|INIT_CWD|SUDO_USER|DEBUG|FAKETIME(?:_TIMESTAMP_FILE)?|CHROMIUM_PATH|QUORUM_(?:STARTED_AT|BUILDS?|CONTAINER|DEPLOY(?:_DOMAIN)?|ENV_FILE|HOME|KEEPER|NEEDS_SITE_URL|PROGRAMS|SUCCEEDS|TYPED_IN|VOLUME)|MAMBA_ROOT_PREFIX|npm_\w+|PRISMA_\w+|__NEXT_\w+|NEXT\w*)$/
 
 const readme = readFileSync('docs/operating.md', 'utf8')
 const rows = readme.split('\n').flatMap((line) => /^\| (`[A-Z_`, ]+`) +\|/.exec(line)?.[1] ?? [])
