@@ -66,7 +66,7 @@ const actionLabels = perLanguage(
     'people-imported': tIn('audit log', 'imported people'),
     'files-imported': tIn('audit log', 'imported files'),
     'subscriber-removed': tIn('audit log', 'removed a subscriber'),
-    'backup-restored': tIn('audit log', 'restored a backup'),
+    'backup-restored': tIn('audit log', 'restored the backup of'),
     'settings-saved': tIn('audit log', 'saved the site settings'),
     'community-exported': tIn('audit log', 'exported the community'),
     'webhook-added': tIn('audit log', 'added a webhook'),

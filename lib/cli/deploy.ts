@@ -43,10 +43,9 @@ await runCommand(async (lifecycle) => {
   if (process.platform === 'win32') throw new Refusal('deploy runs on Linux, macOS and WSL.')
 
   const address = chooseServer(positionals)
-  const scratch = await lifecycle.open(
-    async () => mkdtempSync(join(tmpdir(), 'quorum-')),
-    async (folder) => rmSync(folder, { recursive: true, force: true }),
-  )
+  const scratch = mkdtempSync(join(tmpdir(), 'quorum-'))
+  // Unlike the lifecycle, this also runs if a closed terminal makes a question throw. The folder has people's data.
+  process.on('exit', () => rmSync(scratch, { recursive: true, force: true }))
   const files = join(scratch, 'files')
   mkdirSync(files, { mode: 0o700 })
 
@@ -125,7 +124,7 @@ async function goOnline({ flags, connection, server, files, version }: Deploy): 
 /** The domain whose copies to look for, if the settings have none. */
 async function obtainDomain(flags: Flags, connection: Connection): Promise<string> {
   const ofHost = await connection.findDomain()
-  const question = 'Look in the bucket for copies of which domain?'
+  const question = 'The site’s domain, to look for its copies in the bucket'
 
   return domainOrRefuse(flags.domain ?? (mayAsk(flags) ? await askInTerminal(question, ofHost) : ofHost))
 }

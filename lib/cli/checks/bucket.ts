@@ -50,21 +50,21 @@ export function checkHasCopies(settings: BucketSettings): Promise<Finding> {
   )
 }
 
-/** Whether a new server would find a copy of the last day. Only reads. */
-export function checkNewestCopy(settings: BucketSettings, env: Env): Promise<Finding> {
-  return findNewestCopies(new Bucket(settings), env).then(
-    ([newest]) =>
-      newest && Date.now() - +newest.madeAt < maxBackupAgeMs
-        ? fine(`It has ${newest.path}.`)
-        : problem('The bucket has no copy of the last day.'),
-    asProblem,
-  )
+/** Whether a new server would find a copy of the last day, in `ownFolder` if that is known. Only reads. */
+export function checkNewestCopy(settings: BucketSettings, env: Env, ownFolder?: string): Promise<Finding> {
+  return findNewestCopies(new Bucket(settings), env).then((copies) => {
+    const newest = copies.find(({ folder }) => !ownFolder || folder === ownFolder)
+
+    return newest && Date.now() - +newest.madeAt < maxBackupAgeMs
+      ? fine(`It has ${newest.path}.`)
+      : problem('The bucket has no copy of the last day.')
+  }, asProblem)
 }
 
 /** For `doctor`, which also knows how this server's last copy went. */
 export async function checkBucket(backups: string, settings: BucketSettings, env: Env): Promise<Finding> {
-  const { error } = await readCopyState(backups, settings)
-  const finding = error ? problem(error) : await checkNewestCopy(settings, env)
+  const { error, ownFolder } = await readCopyState(backups, settings)
+  const finding = error ? problem(error) : await checkNewestCopy(settings, env, ownFolder)
   const retry = finding.status === 'fine' ? '' : ` To copy now: ${formatCliCommand('backup')}`
 
   return { ...finding, text: [finding.text + retry, ...(await describeOtherFolders(backups, env))].join('\n  ') }

@@ -7,12 +7,12 @@ import { dayMs } from '#lib/time/lengths'
 /** A folder whose last copy is this much older than another's belongs to an earlier server. */
 const currentFolderMs = 7 * dayMs
 
-/** The live site's folder in the bucket, given the last copy in each of the site's folders, newest first. */
+/** Chooses the live site's folder. Each folder is given as its last copy, newest first. */
 export async function chooseFolder(
   lastCopies: [BucketCopy, ...BucketCopy[]],
   secret: string,
   flags: Flags,
-): Promise<string> {
+): Promise<BucketCopy> {
   const [newest] = lastCopies
   // Someone may have started another site on the domain since, so the live site's folder can be much older.
   const withSecret = lastCopies.find(({ folder }) => isNamedForSecret(folder, secret))
@@ -20,21 +20,24 @@ export async function chooseFolder(
   const current = lastCopies.filter(
     (copy) => offeredAtAnyAge.includes(copy) || +newest.madeAt - +copy.madeAt < currentFolderMs,
   )
-  if (current.length === 1) return newest.folder
+  if (current.length === 1) return newest
 
-  const chosen = await askWhichFolder(current, flags)
+  const chosen = await askWhichFolder(current, secret, flags)
   if (chosen) return chosen
 
-  const orAnew = withSecret ? '' : ' To start anew instead, add --new-site.'
+  const orAnew = withSecret ? '' : ' To start anew instead, use a fresh clone and --new-site.'
   throw new Refusal(`Nothing was changed. Name the live site’s folder with --bucket-folder NAME.${orAnew}`)
 }
 
-async function askWhichFolder(copies: BucketCopy[], flags: Flags): Promise<string | undefined> {
-  const lines = copies.map(({ folder, madeAt }, at) => `  ${at + 1}. ${folder}, last copy ${formatTime(madeAt)}`)
+async function askWhichFolder(copies: BucketCopy[], secret: string, flags: Flags): Promise<BucketCopy | undefined> {
+  const lines = copies.map(
+    ({ folder, madeAt }, at) =>
+      `  ${at + 1}. ${folder}, last copy ${formatTime(madeAt)}${isNamedForSecret(folder, secret) ? ', with your secret' : ''}`,
+  )
   console.log(
     `\nThe bucket has several current folders of this site, each named for its domain and first day:\n${lines.join('\n')}`,
   )
 
   const answer = mayAsk(flags) ? await askInTerminal('Which is the live site’s? (its number)', '') : ''
-  return copies.find(({ folder }, at) => answer === folder || Number(answer) === at + 1)?.folder
+  return copies.find(({ folder }, at) => answer === folder || Number(answer) === at + 1)
 }

@@ -5,7 +5,7 @@ import { formatTime, printStep } from '#lib/cli/command/steps'
 import { assertValidSettings } from '#lib/cli/serve/site'
 import type { Settings, Flags as SetupFlags } from '#lib/cli/setup/questions'
 import { Bucket } from '#lib/db/backup/bucket'
-import { type BucketCopy, findNewestCopies, listCopies } from '#lib/db/backup/bucket-folders'
+import { type BucketCopy, findNewestCopies, isNamedForSecret, listCopies } from '#lib/db/backup/bucket-folders'
 import { assertKnownVersion, verifyBackup } from '#lib/db/backup/restore'
 import { DamagedBackupError, NewerBackupError } from '#lib/db/errors'
 import { bucketSettingsOf } from '#lib/env'
@@ -41,7 +41,9 @@ export async function findBackup(search: Search): Promise<Backup | null> {
     const other = savedAt
       ? `\nTo use the laptop’s backup of ${formatTime(savedAt)} instead: --backup ${savedBackupFile}`
       : '\nSaved settings are in .data/online/quorum.env, or your --env-file. To go on without the bucket: --backup FILE, or --new-site for a site that was never online.'
-    throw error instanceof Refusal ? error : new Refusal(`${error.message} Nothing was changed.${other}`)
+    throw error instanceof Refusal
+      ? error
+      : new Refusal(`${error.message} Nothing was changed, so you can run the same command again.${other}`)
   })
 
   return downloaded ?? (savedAt && verifyFile(savedBackupFile))
@@ -56,7 +58,8 @@ async function downloadNewestCopy(search: Search): Promise<Backup | null> {
 
   const copies = await listCopies(bucket, new Date(), folder)
   const [newest] = copies
-  if (!newest) throw new Refusal(`The bucket has no backup in ${folder}. Nothing was changed.`)
+  if (!newest)
+    throw new Refusal(`The bucket has no backup in ${folder}. Nothing was changed.${await offerAllFolders(bucket)}`)
 
   // Only a person's choice gives a folder that ends before the laptop's backup, and that choice stands.
   const mayUseLaptop = savedAt !== null && !isNewer(savedAt, newest)
@@ -82,7 +85,7 @@ function openBucket(settings: Settings): Bucket | null {
   return access && new Bucket(access)
 }
 
-/** Null if the site has no folder, or if the laptop's backup is newer than all copies. */
+/** Null if the site has no folder, or if the laptop's backup is newer than its copies. */
 async function findFolder(bucket: Bucket, { settings, flags, obtainDomain, savedAt }: Search): Promise<string | null> {
   if (flags['bucket-folder']) return flags['bucket-folder'].replace(/\/$/, '')
 
@@ -90,10 +93,19 @@ async function findFolder(bucket: Bucket, { settings, flags, obtainDomain, saved
   const siteUrl = URL.canParse(SITE_URL) ? SITE_URL : `https://${await obtainDomain()}`
   const [newest, ...older] = await findNewestCopies(bucket, { siteUrl, secret })
   if (!newest)
-    console.log('The bucket has no folder with this site’s secret or domain. --bucket-folder NAME chooses another.')
+    console.log(`The bucket has no folder with this site’s secret or domain.${await offerAllFolders(bucket)}`)
   if (!newest || isNewer(savedAt, newest)) return null
 
-  return chooseFolder([newest, ...older], secret, flags)
+  const chosen = await chooseFolder([newest, ...older], secret, flags)
+  const isLastWithSecret = chosen === [newest, ...older].find(({ folder }) => isNamedForSecret(folder, secret))
+  return isLastWithSecret && isNewer(savedAt, chosen) ? null : chosen.folder
+}
+
+/** For a mistyped domain or folder. */
+async function offerAllFolders(bucket: Bucket): Promise<string> {
+  const folders = new Set((await listCopies(bucket, new Date())).map(({ folder }) => folder))
+
+  return folders.size > 0 ? [' --bucket-folder NAME chooses another:', ...folders].join('\n  ') : ''
 }
 
 /** Any other failure throws, since an older copy would lose data that the next try can save. */

@@ -5,7 +5,7 @@ import { isCopyCommand } from '#lib/env'
 import { dayMs, hourMs, minuteMs } from '#lib/time/lengths'
 import { siteVariableNames } from '../bootstrap/settings.mjs'
 import type { Recovery } from './recovery.ts'
-import { setAsideBackupFile } from './saved-site.ts'
+import { savedBackupFile, setAsideBackupFile } from './saved-site.ts'
 
 const aboutOldServer = `If the old server still exists, stop here, or both will send emails. Run there:
       sudo systemctl disable --now quorum
@@ -26,7 +26,8 @@ export function describeRecovery({ settings, backup, passesOverNewer }: Recovery
       `The backup is ${describeAge(backup.madeAt)} old, of ${formatTime(backup.madeAt)}:\n    ${backup.copy ? `${backup.copy.path}, in the bucket` : backup.file}`,
     backup &&
       'Later changes are lost. People who were erased since then return, and so do ended subscriptions and revoked tokens.',
-    passesOverNewer && `This computer has a newer backup. It will be kept as ${setAsideBackupFile}.`,
+    passesOverNewer &&
+      `This computer has a newer backup. It will be kept as ${setAsideBackupFile}.\n    To take it instead: --backup ${savedBackupFile}`,
     secret && backup?.copy && !isNamedForSecret(backup.copy.folder, secret) && aboutOtherSecret,
     aboutOldServer,
     ...describeSettings(settings),

@@ -99,7 +99,7 @@ function saveStream(stream: ReadableStream, file: string): Promise<void> {
     .catch((error: unknown) => {
       if (!isDiskFull(error)) throw error
       throw new BackupError(
-        `There is no room for the backup on the disk with ${dirname(file)}. Make room, and try again.`,
+        `There is no room for the backup on the disk with ${dirname(file)}. Make room, or set TMPDIR to a folder on another disk.`,
       )
     })
 }

@@ -77,9 +77,9 @@ function whatToRedo(site: SiteView): string[] {
     t(
       'Check scheduled invitations and messages. Those that were sent after the backup go out again, and some may have already.',
     ),
-    t('Ask guests who RSVPed or canceled later to do it again. Links for those new RSVPs no longer work.'),
+    t('Ask guests who RSVP’d or canceled later to do it again. Links for those new RSVPs no longer work.'),
     t(
-      'People who unsubscribed, were removed, or deleted their account since then are back. So are earlier roles and revoked access tokens.',
+      'People who unsubscribed, were removed, or deleted their account since then are back. So are earlier roles and revoked access tokens. Remove those again.',
     ),
     ...(isMembersOnly(site) ? [] : [t('The site is public. If you had made it for members only, do that again.')]),
   ]

@@ -137,6 +137,15 @@ it('advises deleting no folder if the site was never restored', async () => {
   ])
 })
 
+it('doesn’t take another folder’s copy for its own', async () => {
+  await s3.putObject(`${newFolderName(env(), new Date())}/${daysOld(0)}`, 'x')
+  aBackupFile(daysOld(3))
+
+  await copy()
+
+  expect(await checkBucket(backups(), settings, env())).toMatchObject({ status: 'problem' })
+})
+
 it('asks before a new site starts beside copies of its domain', async () => {
   vi.spyOn(console, 'log').mockImplementation(() => undefined)
   const answer = (typed: string) =>

@@ -232,9 +232,16 @@ describe('with a bucket', () => {
     )
     expect(await deploy(first)).toMatchObject(success(/2 days old/))
 
+    await addFolder(0, aBackup(0), { ...site, secret: 'another' })
+    const ownFolder = await deploy([], newServer, {}, [
+      ['live site’s', '2'],
+      ['Go ahead', 'yes'],
+    ])
+    expect(ownFolder).toMatchObject(success(/2\. .*with your secret.*2 days old/s))
+
     await addFolder(1)
     await expectRefusal([], /several current folders.*1\. quorum_.*2\. quorum_.*--bucket-folder/s)
-    await expectRefusal(['--bucket-folder', 'typo'], /no backup in typo/)
+    await expectRefusal(['--bucket-folder', 'typo'], /no backup in typo.*quorum_meet/s)
     await deploy([...first, '--bucket-folder', older.folder])
     expect(bytesOf(uploadedBackup)).toEqual(older.content)
     expect(read('arguments')).not.toContain('bucket')
@@ -321,7 +328,7 @@ describe('with a bucket', () => {
     await fromFreshClone(
       ['root@192.0.2.1'],
       [
-        ['which domain', 'Meet.example.org'],
+        ['The site’s domain', 'Meet.example.org'],
         ['with this copy', 'yes'],
       ],
     )
