@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { defineConfig, devices } from '@playwright/test'
 import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
 import { freePort } from '#tests/support/network/ports'
@@ -23,12 +23,12 @@ const baseURL = `http://127.0.0.1:${port}`
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
-const alone = /^(?:mentions|short-timeboxes|topics-bring-people)\./
+const runsAlone = (file: string) => /^(?:mentions|short-timeboxes|topics-bring-people)\./.test(basename(file))
 /** This reads the log of the whole run, in both tiers. Each tier needs a test that signs in by code, to give it one to look for. */
 const last = 'log.spec.ts'
 
 const tier = process.env.QUORUM_E2E_TIER
-const files = readdirSync('tests/e2e')
+const files = readdirSync('tests/e2e', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.spec.ts'))
   .filter((file) => file !== last && (!tier || tierOf(file) === tier))
 
@@ -61,11 +61,11 @@ export default defineConfig({
     { name: 'start', testMatch: [], teardown: 'last' },
     {
       name: 'together',
-      testMatch: files.filter((file) => !alone.test(file)),
+      testMatch: files.filter((file) => !runsAlone(file)),
       dependencies: ['start'],
       teardown: 'alone',
     },
-    { name: 'alone', testMatch: files.filter((file) => alone.test(file)), workers: 1 },
+    { name: 'alone', testMatch: files.filter(runsAlone), workers: 1 },
     { name: 'last', testMatch: [last], workers: 1 },
   ],
   // The production build, with an empty data folder of its own.
