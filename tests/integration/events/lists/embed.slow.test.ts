@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { embedSnippets } from '#domains/events/lists/view-embed'
 import { db } from '#lib/db/client'
 import { anEvent } from '#tests/support/community/factories'
-import { GET as getPicture } from '../../../app/embed/picture.png/route.ts'
-import { GET as getEmbed } from '../../../app/embed/route.ts'
+import { GET as getPicture } from '../../../../app/embed/picture.png/route.ts'
+import { GET as getEmbed } from '../../../../app/embed/route.ts'
 
 const ask = (query = '', headers: Record<string, string> = {}) =>
   new Request(`http://127.0.0.1/embed${query}`, { headers })

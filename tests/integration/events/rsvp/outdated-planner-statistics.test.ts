@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest'
 import { readNameChoice } from '#domains/events/rsvp/name-choice'
 import { listPublicGuestNames } from '#domains/events/store-guest-names'
 import { db } from '#lib/db/client'
-import { rowsReadBy } from '#tests/integration/events/rows-read'
+import { rowsReadBy } from '#tests/integration/events/rsvp/rows-read'
 import { anEvent, aPerson } from '#tests/support/community/factories'
 
 // After an invitation, seats fill before PostgreSQL renews its statistics. Its planner then expects one guest, and may

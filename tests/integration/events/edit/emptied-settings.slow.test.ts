@@ -9,7 +9,7 @@ import { editSeries } from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody, seriesEditBody } from '#domains/events/series/schema'
 import { db } from '#lib/db/client'
-import { filledSettings } from '#tests/integration/events/filled-settings'
+import { filledSettings } from '#tests/integration/events/edit/filled-settings'
 import { threeEvents } from '#tests/integration/support/three-events'
 import { valued } from '#tests/support/community/factories'
 

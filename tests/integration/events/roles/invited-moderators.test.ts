@@ -16,7 +16,7 @@ import { db } from '#lib/db/client'
 import { withRequestContext } from '#lib/http/request-context'
 import { deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
-import { POST as signInWithLink } from '../../../app/api/sign-in/link/route.ts'
+import { POST as signInWithLink } from '../../../../app/api/sign-in/link/route.ts'
 
 const email = 'new@example.org'
 
