@@ -16,7 +16,7 @@ import { SiteAccessProvider } from '#components/ui/site-access.tsx'
 import { defaultSite } from '#domains/site/view-default-site'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { aBoard } from '#tests/unit/board/boards'
-import { drawn } from './board/drawn.ts'
+import { drawn } from './board/support/render-with-dialogs.ts'
 
 const member = { kind: 'member', name: 'Ana', email: 'ana@example.org', role: 'member' } as Actor
 const siteOf = (membersOnly: boolean) => ({ ...defaultSite, access: membersOnly ? 'members' : 'public' }) as const
