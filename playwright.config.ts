@@ -23,7 +23,8 @@ const baseURL = `http://127.0.0.1:${port}`
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
-const runsAlone = (file: string) => /^(?:mentions|short-timeboxes|topics-bring-people)\./.test(basename(file))
+const runsAlone = (file: string) =>
+  /^(?:mentions|short-timeboxes|topics-message-and-shown-names)\./.test(basename(file))
 /** This reads the log of the whole run, in both tiers. Each tier needs a test that signs in by code, to give it one to look for. */
 const last = 'log.spec.ts'
 
@@ -79,7 +80,7 @@ export default defineConfig({
       HOST: '127.0.0.1',
       BACKUPS: 'off',
       QUORUM_DATA: `.data/e2e/${port}`,
-      // Runs only during provider.slow.spec.ts.
+      // Runs only during sign-in-provider.slow.spec.ts.
       OIDC_ISSUER: `http://127.0.0.1:${process.env.QUORUM_E2E_OIDC_PORT}`,
       OIDC_CLIENT_ID: oidcClient.clientId,
       OIDC_CLIENT_SECRET: oidcClient.clientSecret,

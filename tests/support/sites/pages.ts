@@ -171,13 +171,13 @@ export const sitePages: Readonly<Record<string, Seen>> = {
 export const unseen: Readonly<Record<string, string>> = {
   '(site)/[...path]/page.tsx': 'rsvp.spec.ts opens it for an unknown URL',
   '(account)/invitation/[token]/page.tsx': 'invitation.slow.spec.ts checks it with the link of a subscriber',
-  '(account)/j/[token]/page.tsx': 'join.slow.spec.ts checks it with the link of a guest',
+  '(account)/j/[token]/page.tsx': 'join-online.slow.spec.ts checks it with the link of a guest',
   '(account)/notes-request/[token]/page.tsx': 'phones.slow.spec.ts checks it with the link of a walk-in',
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
   '(account)/still-meeting/[token]/page.tsx': 'its link comes when a series falls quiet',
   '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
   '(account)/rejoin-series/[token]/page.tsx': 'its link comes when a regular has left',
-  'organize/subscribers/page.tsx': 'it only redirects, which people.slow.spec.ts checks',
+  'organize/subscribers/page.tsx': 'it only redirects, which manage-people.slow.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }
 

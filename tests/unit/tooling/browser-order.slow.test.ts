@@ -1,5 +1,5 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runTool } from '#lib/cli/command/run'
 import { playwrightArgs } from '#tests/commands/testing/suites'
@@ -25,11 +25,12 @@ const failingTest = (name: string) => `import { appendFileSync } from 'node:fs';
     throw new Error('on purpose')
   })`
 
-const inOrder = ['rsvp', 'mentions.slow', 'short-timeboxes.slow', 'log']
+const inOrder = ['events/rsvp', 'board/short-timeboxes.slow', 'resources/mentions.slow', 'log']
 const oneByOne = (names: string[]) => names.flatMap((name) => [`${name} begins`, `${name} ends`])
 
 beforeAll(() => {
   writeFileSync(join(folder, 'config.ts'), config)
+  for (const name of inOrder) mkdirSync(dirname(join(folder, name)), { recursive: true })
   for (const name of inOrder) writeFileSync(join(folder, `${name}.spec.ts`), failingTest(name))
 })
 
@@ -49,6 +50,6 @@ it('runs the files that must be alone after the others, and then the log’s, wh
   expect(await stepsOfRun([])).toEqual(oneByOne(inOrder))
 })
 
-it.each(['rsvp', 'mentions.slow'])('runs only %s if that file is named', async (name) => {
+it.each(['events/rsvp', 'resources/mentions.slow'])('runs only %s if that file is named', async (name) => {
   expect(await stepsOfRun([`${name}.spec.ts`])).toEqual(oneByOne([name]))
 })

@@ -20,7 +20,7 @@ it.each([
 
 it.each([
   ['tests/unit/lru.test.ts', 'tests/unit/lru.test.ts'],
-  ['tests/e2e/cafe.spec.ts', 'tests/e2e/cafe.slow.spec.ts'],
+  ['tests/e2e/evening/cafe.spec.ts', 'tests/e2e/evening/cafe.slow.spec.ts'],
   ['votes.test.ts', 'votes.test.ts'],
 ])('runs %s as %s', (name, file) => expect(findTestFile(name)).toBe(file))
 
@@ -44,7 +44,7 @@ it('names the quick files whose tests together reach the limit of their kind, th
   ])
 })
 
-it.each(['unit/a.slow.test.ts', 'site/a.test.ts', 'e2e/loop.spec.ts'])('lets %s take long', (file) => {
+it.each(['unit/a.slow.test.ts', 'site/a.test.ts', 'e2e/evening/tour.spec.ts'])('lets %s take long', (file) => {
   expect(filesTooLong(took(file, 600))).toEqual([])
 })
 
