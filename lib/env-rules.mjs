@@ -101,7 +101,7 @@ const rules = {
   QUORUM_DATA: () => null,
 }
 
-/** Every environment variable that the site reads. docs/operating.md documents each. */
+/** Every environment variable that the site reads. docs/settings.md documents each. */
 export const environmentNames = Object.keys(rules)
 
 /**

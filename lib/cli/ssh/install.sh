@@ -73,7 +73,7 @@ keep_backup() {
     install -m 600 "$upload/community.backup.gz" $backup
   elif [ -e $unit ]; then
     refuse 'The site has started already, and a deploy never replaces its data. Leave out --backup.
-To restore that backup afterward, see Backups in docs/operating.md.'
+To restore that backup afterward, see docs/backups.md.'
   else echo 'This server has a community already. It stays, and the laptop’s is not used.'
   fi
 }

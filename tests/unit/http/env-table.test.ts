@@ -7,7 +7,7 @@ import { readSources } from '#tests/architecture/files'
 const ours =
   /^(?:NODE_ENV|NODE_OPTIONS|PATH|COMSPEC|INIT_CWD|SUDO_USER|DEBUG|FAKETIME(?:_TIMESTAMP_FILE)?|CHROMIUM_PATH|QUORUM_(?:STARTED_AT|BUILDS?|CONTAINER|DEPLOY(?:_DOMAIN)?|ENV_FILE|HOME|KEEPER|NEEDS_SITE_URL|PROGRAMS|SUCCEEDS|TYPED_IN|VOLUME)|MAMBA_ROOT_PREFIX|npm_\w+|PRISMA_\w+|__NEXT_\w+|NEXT\w*)$/
 
-const readme = readFileSync('docs/operating.md', 'utf8')
+const readme = readFileSync('docs/settings.md', 'utf8')
 const rows = readme.split('\n').flatMap((line) => /^\| (`[A-Z_`, ]+`) +\|/.exec(line)?.[1] ?? [])
 const inTable = rows.flatMap((cell) => [...cell.matchAll(/`([A-Z_]+)`/g)].map((match) => match[1] ?? ''))
 
