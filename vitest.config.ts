@@ -60,6 +60,8 @@ const slowFiles = '**/*.slow.test.{ts,tsx}'
 export default defineConfig({
   test: {
     sequence: { sequencer: GivenOrderSequencer },
+    // Outside CI, Vitest would otherwise write a missing snapshot and pass.
+    update: process.env.UPDATE_SNAPSHOT === 'all' ? 'all' : 'none',
     projects: [
       {
         plugins: [asBuilt],

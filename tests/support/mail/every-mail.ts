@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import type { MailKind, MailPayloads } from '#domains/mail/payload-and-template-types'
 import { insert, meeting, type Site, type World } from '#tests/support/roles/world'
 
-/** An email to send: its recipient, and the data that its template needs. */
-type Due<K extends MailKind> = { to: string; payload: MailPayloads[K] }
+/** An email to send: its recipient, and the data that its template needs. `variant` tells those of one kind apart. */
+type Due<K extends MailKind> = { to: string; payload: MailPayloads[K]; variant?: string }
 
 type Scene = { site: Site; world: World }
 
@@ -60,7 +60,7 @@ async function reminder(scene: Scene, name: 'week' | 'day' | 'hour', inDays: num
   const startsAt = new Date(Date.now() + inDays * day)
   const times = { startsAt, endsAt: new Date(startsAt.getTime() + day / 24) }
   const { to, id } = await guest(scene, await meeting(scene.site, { ...hybrid, ...times }))
-  return { to, payload: { rsvpId: id, reminder: name } }
+  return { to, payload: { rsvpId: id, reminder: name }, variant: name }
 }
 
 async function notesRequest({ site, world }: Scene) {
@@ -103,11 +103,11 @@ async function message(scene: Scene): Promise<Due<'guest-message'>[]> {
   const { to, id: rsvpId } = await guest(scene, world.event)
   const { to: reader, subscriptionId } = await subscription(scene)
   return [
-    { to, payload: { messageId, rsvpId } },
-    { to: reader, payload: { messageId, subscriptionId } },
-    { to: emailOf(world.personIds.member), payload: { messageId } },
-    { to: emailOf(world.personIds.member), payload: { messageId, tagged: true } },
-    { to: emailOf(world.personIds.organizer), payload: { messageId, test: true } },
+    { to, payload: { messageId, rsvpId }, variant: 'to-guest' },
+    { to: reader, payload: { messageId, subscriptionId }, variant: 'to-subscriber' },
+    { to: emailOf(world.personIds.member), payload: { messageId }, variant: 'to-past-guest' },
+    { to: emailOf(world.personIds.member), payload: { messageId, tagged: true }, variant: 'to-tagged' },
+    { to: emailOf(world.personIds.organizer), payload: { messageId, test: true }, variant: 'test' },
   ]
 }
 
@@ -174,8 +174,8 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     const { to } = await subscription(scene)
     for (const { id } of [event, cancelled]) await insert(scene.site, 'Invitation', { eventId: id, email: to })
     return [
-      { to, payload: { eventId: event.id, news: 'restored' } },
-      { to, payload: { eventId: cancelled.id, news: 'cancelled' } },
+      { to, payload: { eventId: event.id, news: 'restored' }, variant: 'restored' },
+      { to, payload: { eventId: cancelled.id, news: 'cancelled' }, variant: 'canceled' },
     ]
   },
   'series-changed': (scene) =>
@@ -220,8 +220,8 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'ModeratorInvitation', { eventId: world.event.id, email: invited })
     return [
       { to: emailOf(world.moderatorId), payload: { eventId: world.event.id } },
-      { to: emailOf(world.moderatorId), payload: { eventId: world.past.id } },
-      { to: invited, payload: { eventId: world.event.id, published: true } },
+      { to: emailOf(world.moderatorId), payload: { eventId: world.past.id }, variant: 'past-event' },
+      { to: invited, payload: { eventId: world.event.id, published: true }, variant: 'without-account' },
     ]
   },
   'moderator-released': async ({ world }) => [
@@ -252,16 +252,24 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await fetch(`${scene.site.base}/api/boards/${event.id}`)
     const waiting = { status: 'waitlisted' }
     const [moderator, host] = [await guest(scene, event, waiting), await guest(scene, event, waiting)]
+    const hostWithoutRsvp = await guest(scene, event, { status: 'cancelled' })
     const invited = emailOf(randomUUID())
     const { client } = scene.site
     const person = 'SELECT "eventId", "personId" FROM "Rsvp" WHERE "id" = $1'
     await client.query(`INSERT INTO "EventModerator" ("eventId", "personId") ${person}`, [moderator.id])
-    await client.query(`INSERT INTO "EventRole" ("eventId", "personId", "role") SELECT *, 'host' FROM (${person}) r`, [
-      host.id,
-    ])
+    for (const { id } of [host, hostWithoutRsvp])
+      await client.query(
+        `INSERT INTO "EventRole" ("eventId", "personId", "role") SELECT *, 'host' FROM (${person}) r`,
+        [id],
+      )
     await insert(scene.site, 'ModeratorInvitation', { eventId: event.id, email: invited })
     const payload = { eventId: event.id, reminder: 'week' as const, startsAt: startsAt.toISOString() }
-    return [moderator.to, host.to, invited].map((to) => ({ to, payload }))
+    return [
+      { to: moderator.to, payload, variant: 'moderator' },
+      { to: host.to, payload, variant: 'host-on-waitlist' },
+      { to: hostWithoutRsvp.to, payload, variant: 'host' },
+      { to: invited, payload, variant: 'without-account' },
+    ]
   },
   'event-role-removed': async ({ world }) => [
     { to: emailOf(world.personIds.member), payload: { eventId: world.event.id, role: 'host' } },
@@ -289,11 +297,15 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   ],
   'handed-over': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { fromId: world.bystander.id } },
-    { to: emailOf(world.personIds.organizer), payload: { fromId: world.bystander.id, stoppedTokens: ['Ημερολόγιο'] } },
+    {
+      to: emailOf(world.personIds.organizer),
+      payload: { fromId: world.bystander.id, stoppedTokens: ['Ημερολόγιο'] },
+      variant: 'with-tokens',
+    },
   ],
   'role-changed': async ({ world }) => [
-    { to: emailOf(world.personIds.organizer), payload: { role: 'organizer' } },
-    { to: emailOf(world.personIds.member), payload: { role: 'member' } },
+    { to: emailOf(world.personIds.organizer), payload: { role: 'organizer' }, variant: 'to-organizer' },
+    { to: emailOf(world.personIds.member), payload: { role: 'member' }, variant: 'to-member' },
   ],
   'offer-request': async (scene) => {
     const payload = await offer(scene, {})
@@ -305,7 +317,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     const to = emailOf(scene.world.personIds.organizer)
     return [
       { to, payload: latest },
-      { to, payload: { offerId: scene.world.offer } },
+      { to, payload: { offerId: scene.world.offer }, variant: 'several' },
     ]
   },
   'offer-answered': async (scene) => {
