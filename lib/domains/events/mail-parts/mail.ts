@@ -52,7 +52,7 @@ function cardLocationLines(event: EventForMail, joinUrl: string | null | false):
   const place = event.place ? [placeWithoutMapLink(event.place) ?? event.place] : []
   if (event.mode === 'in-person') return place
   if (joinUrl) return [...place, { label: event.place ? t('Or join online') : t('Join online'), url: joinUrl }]
-  if (joinUrl !== null) return [...place, event.place ? t('Or online') : t('Online')]
+  if (joinUrl !== null || isOver(event)) return [...place, event.place ? t('Or online') : t('Online')]
   return [...place, event.place ? t('Or online. We’ll email you the link.') : t('Online. We’ll email you the link.')]
 }
 
