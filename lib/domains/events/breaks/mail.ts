@@ -1,8 +1,7 @@
-import { eventMailSubjectOf } from '#domains/events/mail-parts/mail'
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import { findSeries } from '#domains/events/recurrence/store'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
-import { organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
+import { isolateBidi, organizerFooter, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -19,7 +18,7 @@ export const quietSeriesMails: Pick<MailTemplates, 'series-quiet'> = {
 
     const url = env().siteUrl + paths.stillMeeting(stillMeetingToken(seriesId, series.quietSince, organizer))
     return renderMail(
-      eventMailSubjectOf(t('Are you still meeting?'), { title: seriesName(series.title) }),
+      `${t('Are you still meeting?')} (${isolateBidi(seriesName(series.title))})`,
       await getSite(),
       [
         { text: quietSeriesText() },
