@@ -111,7 +111,7 @@ async function readMemberParts(to: string, isTagged = false): Promise<RecipientP
   const { block, headers } = subscriberFooter(makeUnsubscribeToken(person.id))
   const why = isTagged
     ? t('You got this email because you’re part of our community.')
-    : t('You got this email because you came to our last event.')
+    : t('You got this email because you came to our last event, or had a seat there.')
   return { why, blocks: [block], zone: person.timeZone, headers }
 }
 

@@ -1,4 +1,4 @@
-import { eventCard, eventMailSubjectOf, practiceLine } from '#domains/events/mail-parts/mail'
+import { eventCard, eventMailSubjectOf, practiceLine, readEventButton } from '#domains/events/mail-parts/mail'
 import { rolesPhrase } from '#domains/events/roles/view'
 import { meetingUrlOf } from '#domains/events/rules'
 import { isReminderDue } from '#domains/events/rules-reminders'
@@ -6,6 +6,8 @@ import { directionsBlocks } from '#domains/events/venue/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -20,23 +22,9 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
     if (found.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
     const { event, roles, invited } = found
     const site = await getSite()
-    const url = env().siteUrl
     // Moderators need no seat, so they get the directions and the link to join here.
     const moderates = roles.includes('moderator') && !invited
-    const next: MailBlock[] = moderates
-      ? [
-          ...(await directionsBlocks(event)),
-          { link: { label: t('Open the board'), url: url + paths.board(event.slug) } },
-        ]
-      : invited
-        ? [
-            { text: t('Sign in with this email address, so you can run its board.') },
-            { link: { label: t('Sign in to moderate'), url: url + paths.signIn(paths.board(event.slug)) } },
-          ]
-        : [
-            { text: t('You don’t have a seat yet. Save one, so you get the details.') },
-            { link: { label: t('Save a seat'), url: url + paths.event(event.slug) } },
-          ]
+    const next = moderates ? await moderatorBlocks(event) : await nextStepBlocks(event, to, invited)
     return renderMail(
       eventMailSubjectOf(reminder === 'hour' ? t('Starting soon') : t('Coming up'), event),
       site,
@@ -50,4 +38,24 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       t('You got this email because of your role at this event.'),
     )
   },
+}
+
+async function moderatorBlocks(event: Event): Promise<MailBlock[]> {
+  const link = { label: t('Open the board'), url: env().siteUrl + paths.board(event.slug) }
+  return [...(await directionsBlocks(event)), { link }]
+}
+
+/** For someone who can't do their role yet, because they lack an account or a seat. */
+async function nextStepBlocks(event: Event, email: string, isInvitedModerator: boolean): Promise<MailBlock[]> {
+  if (isInvitedModerator)
+    return [
+      { text: t('Sign in with this email address, so you can run its board.') },
+      { link: { label: t('Sign in to moderate'), url: env().siteUrl + paths.signIn(paths.board(event.slug)) } },
+    ]
+
+  const isWaiting = await db().rsvp.count({ where: { eventId: event.id, person: { email }, status: 'waitlisted' } })
+  const text = isWaiting
+    ? t('You’re still waiting for a seat. An organizer can give you one.')
+    : t('You don’t have a seat yet. Save one, so you get the details.')
+  return [{ text }, await readEventButton(event, email, t('Save a seat'))]
 }

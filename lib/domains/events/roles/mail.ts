@@ -95,7 +95,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           ...seat,
           await readEventButton(event, to, t('Save a seat')),
           {
-            text: t('Can’t do it? Give it back on the event’s page, so we can ask someone else.'),
+            text: t('Can’t do it? Give the role back on the event’s page, so we can ask someone else.'),
             links: [{ label: t('Sign in'), url: env().siteUrl + paths.signIn(paths.event(event.slug)) }],
           },
         ],

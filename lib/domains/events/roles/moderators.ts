@@ -128,7 +128,11 @@ function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBl
     ]
   if (event.invited)
     return [
-      { text: t('Sign in with this email address to accept. You then run its board: phases, topics, and the timer.') },
+      {
+        text: t(
+          'Sign in with this email address to become its moderator. You then run its board: phases, topics, and the timer.',
+        ),
+      },
       { link: { label: t('Sign in to moderate'), url: url + paths.signIn(paths.board(event.slug)) } },
       practiceLine(),
     ]

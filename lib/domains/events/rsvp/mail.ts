@@ -117,7 +117,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const offer = seatsOpenedUpText(1 + plusOnes, wantedMode as SeatMode | null)
     const otherwise = wantedMode
       ? t('If you don’t, you keep the seat you have.')
-      : t('After that, it goes to the next person.')
+      : t('After that, it goes to the next person, and you leave the waitlist.')
 
     return renderMail(
       eventMailSubjectOf(t('A seat opened up'), event),

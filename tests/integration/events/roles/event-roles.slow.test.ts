@@ -180,7 +180,7 @@ it('tells organizers three times an hour, then once about the rest', async () =>
   valued(await volunteerForRole(ana, event.id, 'host'))
   await deliver()
   expect((await subjects(olga)).slice(0, 2).sort()).toEqual([
-    'You have a host: Coffee Chat',
+    'Someone wants to host: Coffee Chat',
     'Your note-taker can’t make it: Coffee Chat',
   ])
   for (const role of ['speaker', 'note-taker'] as const) valued(await volunteerForRole(ana, event.id, role))
