@@ -22,13 +22,16 @@ export default class FileOrderReporter implements Reporter {
   }
 }
 
-/** Runs the files in the order of QUORUM_TEST_ORDER, a JSON list. Without it, Vitest starts with the slowest. */
+/** A new clone has no timings, so Vitest starts with the largest files. This small one takes longest, and would run last, alone. */
+const isSeason = ({ moduleId }: TestSpecification) => moduleId.endsWith('/season.slow.test.ts')
+
+/** Runs the files in the order of QUORUM_TEST_ORDER, a JSON list. Without it, the slowest come first. */
 export class GivenOrderSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const usual = await super.sort(files)
     const given: string[] = JSON.parse(process.env.QUORUM_TEST_ORDER ?? '[]')
     const placeOf = ({ moduleId }: TestSpecification) => given.findIndex((file) => resolve(file) === resolve(moduleId))
 
-    return usual.toSorted((a, b) => placeOf(a) - placeOf(b))
+    return usual.toSorted((a, b) => placeOf(a) - placeOf(b) || Number(isSeason(b)) - Number(isSeason(a)))
   }
 }
