@@ -106,6 +106,23 @@ it('stores the names of tables, and closes a vote soon after its last thumb', as
   expect((await readBoard(db(), boardId))?.board.tableNames).toEqual(['', 'Zoë’s "{online}", 卓'])
 })
 
+it('deletes the thumb of someone who changes tables during the vote, and no one else’s', async () => {
+  const { boardId, mo, tea, ana, bo } = await aSplitRoom(1)
+  accepted(await run(mo, boardId, { type: 'change-settings', settings: { romanVoteSeconds: 300 } }))
+  accepted(await run(ana, boardId, { type: 'sit', table: 2 }))
+  const reader = await watch(ana, boardId)
+  onTestFinished(() => reader.close())
+  accepted(await run(bo, boardId, { type: 'start-topic', topicId: tea, table: 2 }))
+  await expect.poll(() => db().round.count({ where: { boardId } })).toBe(1)
+  const { id: timeboxId } = await db().round.findFirstOrThrow({ where: { boardId } })
+  accepted(await run(ana, boardId, { type: 'thumb', timeboxId, value: 'down' }))
+  accepted(await run(bo, boardId, { type: 'thumb', timeboxId, value: 'up' }))
+
+  accepted(await run(ana, boardId, { type: 'sit', table: 1 }))
+
+  expect(await db().thumb.findMany({ where: { boardId } })).toMatchObject([{ value: 'up' }])
+})
+
 it('saves a batch in which two tables swap their topics', async () => {
   const { boardId, mo, tea, naps } = await aSplitRoom()
   const queues = new BoardQueues(() => undefined)
