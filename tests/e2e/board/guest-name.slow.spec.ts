@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { bottomBar, choosePhase } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting } from '#tests/support/database/dump'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
 import { signInAs } from '#tests/support/sites/site'
 
 test('a guest corrects their name and hands the phone on, and an organizer reopens the board', async ({
@@ -55,4 +55,7 @@ test('a guest corrects their name and hands the phone on, and an organizer reope
   await page.goto(`/events/${slug}/board`)
   await choosePhase(page, 'Reopen the board')
   await expect(phone.getByRole('button', { name: 'Propose', exact: true })).toBeVisible()
+
+  // A live event would lead the home page of other tests.
+  await postponeMeeting(id)
 })
