@@ -10,7 +10,7 @@ import { sendEveryMail } from '#tests/integration/support/send-every-mail'
 import { installClock, setClock } from '#tests/season/clock'
 import { meetingRow } from '#tests/support/community/meeting'
 
-// The folder `texts` has every email as people read it. To write it anew:
+// The folder `texts` has every kind of email as people read it. To write it anew:
 //   UPDATE_SNAPSHOT=all npm run check -- tests/integration/mail/texts.slow.test.ts
 
 const folder = join(import.meta.dirname, 'texts')
@@ -65,13 +65,16 @@ it('has the subject and plain text of every email in a file', async () => {
   expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(Object.keys(mailTemplates)))
   expect(files, 'each variant needs its own name').toEqual([...new Set(files)])
 
+  const saved = readdirSync(folder).filter((file) => file.endsWith('.txt'))
+  expect
+    .soft(
+      saved.filter((file) => !files.includes(file)),
+      'delete these files of no email',
+    )
+    .toEqual([])
+
   for (const { file, mail } of sent)
     await expect
       .soft(masked(`Subject: ${mail.subject}\n\n${mail.text.trimEnd()}\n`))
-      .toMatchFileSnapshot(join(folder, file))
-
-  expect(
-    readdirSync(folder).filter((file) => file.endsWith('.txt') && !files.includes(file)),
-    'files of no email',
-  ).toEqual([])
+      .toMatchFileSnapshot(join(folder, file), `${file}, which UPDATE_SNAPSHOT=all writes`)
 })

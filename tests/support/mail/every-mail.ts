@@ -35,6 +35,15 @@ async function about<P>(scene: Scene, payloadOf: (rsvpId: string) => P, change?:
 
 const hybrid = { mode: 'hybrid', place: 'Back room, 12 Main Street', joinUrl: 'https://meet.example.org/coffee' }
 
+/** The upcoming event, a day earlier. */
+const beforeMove = {
+  startsAt: '2099-07-09T01:00:00Z',
+  endsAt: '2099-07-09T02:00:00Z',
+  timeZone: 'America/Los_Angeles',
+  place: null,
+  link: false,
+}
+
 async function newOrganizer({ site }: Scene) {
   const id = randomUUID()
   await site.client.query(`INSERT INTO "Person" ("id", "email", "name", "role") VALUES ($1, $2, 'Olga', 'organizer')`, [
@@ -159,7 +168,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await guest(scene, scene.world.event, { status: 'waitlisted', awaitsApproval: true })
     return [{ to: emailOf(scene.world.personIds.organizer), payload: {} }]
   },
-  'event-changed': (scene) => about(scene, (rsvpId) => ({ rsvpId, sequence: 0 })),
+  'event-changed': (scene) => about(scene, (rsvpId) => ({ rsvpId, sequence: 0, before: beforeMove })),
   'event-cancelled': async (scene) => {
     const { to, id: rsvpId } = await guest(scene, scene.world.cancelled)
     return [{ to, payload: { rsvpId, sequence: null } }]
@@ -221,7 +230,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     return [
       { to: emailOf(world.moderatorId), payload: { eventId: world.event.id } },
       { to: emailOf(world.moderatorId), payload: { eventId: world.past.id }, variant: 'past-event' },
-      { to: invited, payload: { eventId: world.event.id, published: true }, variant: 'without-account' },
+      { to: invited, payload: { eventId: world.event.id, published: true }, variant: 'published-without-account' },
     ]
   },
   'moderator-released': async ({ world }) => [

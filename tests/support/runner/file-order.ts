@@ -22,7 +22,7 @@ export default class FileOrderReporter implements Reporter {
   }
 }
 
-/** A new clone has no timings, so Vitest starts with the largest files. This small one takes longest, and would run last, alone. */
+/** A new clone has no timings, so Vitest starts with the largest files. The season's is small, but takes longest. */
 const isSeason = ({ moduleId }: TestSpecification) => moduleId.endsWith('/season.slow.test.ts')
 
 /** Runs the files in the order of QUORUM_TEST_ORDER, a JSON list. Without it, the slowest come first. */

@@ -27,7 +27,7 @@ async function listPlaywrightFiles(): Promise<string[]> {
 }
 
 it('runs every test file in exactly one project', async () => {
-  const files = globSync('{app,components,lib,prisma,tests}/**/*.{test,spec}.{ts,tsx,mts,js,jsx,mjs}')
+  const files = globSync('{,{app,components,lib,prisma,tests}/**/}*.{test,spec}.{ts,tsx,mts,js,jsx,mjs}')
   const listed = [...(await listVitestFiles()), ...(await listPlaywrightFiles())]
 
   expect(listed.sort()).toEqual(files.sort())
