@@ -258,7 +258,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
               ),
         },
       ],
-      t('You got this email because you asked us to delete your data.'),
+      t('You got this email because you or an organizer deleted your data.'),
     )
   },
 }

@@ -1,4 +1,5 @@
 import { eventCard, eventMailSubjectOf, practiceLine, readEventButton } from '#domains/events/mail-parts/mail'
+import type { EventRole } from '#domains/events/roles/rules'
 import { rolesPhrase } from '#domains/events/roles/view'
 import { meetingUrlOf } from '#domains/events/rules'
 import { isReminderDue } from '#domains/events/rules-reminders'
@@ -6,13 +7,12 @@ import { directionsBlocks } from '#domains/events/venue/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
-import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { organizerReminderMail } from './mail-organizers.ts'
-import { findRoleHolderWithoutSeat } from './store-role-holders.ts'
+import { findRoleHolderWithoutSeat, hasWaitingRsvp, isUnacceptedHost } from './store-role-holders.ts'
 
 /** Reminders for people with a role but no seat. Skipped if the event has since been moved or canceled. */
 export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
@@ -29,7 +29,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       eventMailSubjectOf(reminder === 'hour' ? t('Starting soon') : t('Coming up'), event),
       site,
       [
-        { text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) },
+        await readRolesLine(event.id, to, roles),
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...next,
         ...(roles.includes('moderator') ? [practiceLine()] : []),
@@ -38,6 +38,13 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       t('You got this email because of your role at this event.'),
     )
   },
+}
+
+export async function readRolesLine(eventId: string, email: string, roles: EventRole[]): Promise<MailBlock> {
+  const text = t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) })
+  if (!(await isUnacceptedHost(eventId, email))) return { text }
+
+  return { text: `${text} ${t('You can check guests in once an organizer accepts you.')}` }
 }
 
 async function moderatorBlocks(event: Event): Promise<MailBlock[]> {
@@ -53,9 +60,8 @@ async function nextStepBlocks(event: Event, email: string, isInvitedModerator: b
       { link: { label: t('Sign in to moderate'), url: env().siteUrl + paths.signIn(paths.board(event.slug)) } },
     ]
 
-  const isWaiting = await db().rsvp.count({ where: { eventId: event.id, person: { email }, status: 'waitlisted' } })
-  const text = isWaiting
-    ? t('You’re still waiting for a seat. An organizer can give you one.')
+  const text = (await hasWaitingRsvp(event.id, email))
+    ? t('You have an RSVP, but no seat yet.')
     : t('You don’t have a seat yet. Save one, so you get the details.')
   return [{ text }, await readEventButton(event, email, t('Save a seat'))]
 }

@@ -16,7 +16,6 @@ import {
 import { personalMeetingUrlOf, seatUrlOf } from '#domains/events/meeting-links/meeting-links'
 import { joinLabelOf } from '#domains/events/meeting-links/view'
 import { listRolesOfPersonAtEvent } from '#domains/events/roles/store'
-import { rolesPhrase } from '#domains/events/roles/view'
 import { isReminderDue } from '#domains/events/rules-reminders'
 import { joinOnlineInsteadBlocks } from '#domains/events/seats-and-waitlist/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
@@ -24,6 +23,7 @@ import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-ht
 import { getSite } from '#domains/site/queries'
 import { dayAfter, localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
+import { readRolesLine } from './mail-role-holders.ts'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
 
 /** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled. */
@@ -41,9 +41,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const link = manageRsvpUrl(rsvp)
     const roles = await listRolesOfPersonAtEvent(event.id, rsvp.personId)
     const roleNote = [
-      ...(roles.length > 0
-        ? [{ text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) }]
-        : []),
+      ...(roles.length > 0 ? [await readRolesLine(event.id, rsvp.person.email, roles)] : []),
       ...(roles.includes('moderator') ? [practiceLine()] : []),
     ]
     const onlineInstead = await joinOnlineInsteadBlocks(rsvp)

@@ -58,3 +58,12 @@ export async function findRoleHolderWithoutSeat(
   if (roles.length > 0) return { event, roles, invited: false }
   return invited ? { event, roles: ['moderator'], invited } : null
 }
+
+/** Whether someone waits for a seat, for approval, or has an offer to accept. */
+export async function hasWaitingRsvp(eventId: string, email: string): Promise<boolean> {
+  return (await db().rsvp.count({ where: { eventId, person: { email }, status: 'waitlisted' } })) > 0
+}
+
+export async function isUnacceptedHost(eventId: string, email: string): Promise<boolean> {
+  return (await db().eventRole.count({ where: { eventId, person: { email }, role: 'host', accepted: false } })) > 0
+}

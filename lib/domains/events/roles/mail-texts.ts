@@ -45,7 +45,7 @@ export const roleMailTexts = perLanguage(
         subject: t('You don’t need to host'),
         text: t('An organizer made other plans, so you don’t need to host at this event. Thanks for offering to help!'),
       },
-      claimedSubject: t('Someone wants to host'),
+      claimedSubject: t('You have a host'),
       returnedSubject: t('Your host can’t make it'),
     },
     speaker: {

@@ -60,7 +60,7 @@ function roleChangeMailTexts(
   const text = t('A member claimed a role: {roles}.', { roles: names })
   if (roles.includes('host') && hostWaits)
     return {
-      news,
+      news: t('Someone wants to host'),
       text: `${text} ${t('Accept them, and they can check guests in.')}`,
       button: t('Review and accept'),
     }

@@ -18,6 +18,7 @@ export const seriesMails: Pick<MailTemplates, 'series-booked'> = {
       await getSite(),
       [
         { text: t('We’ll save you a seat at every event of this series, and email you before each one.') },
+        { text: t('If a date is full, you join its waitlist.') },
         { text: t('Not you, or changed your mind? Undo gives those seats back.') },
         { link: { label: t('Undo'), url: env().siteUrl + paths.undoSeries(token) } },
         { small: t('This link works for 90 days.') },

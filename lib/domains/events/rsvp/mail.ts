@@ -63,9 +63,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       site,
       [
         {
-          text: t(
-            'We deleted your data, as you asked, and canceled your RSVP. This email takes the event out of your calendar.',
-          ),
+          text: t('We deleted your data and canceled your RSVP. This email takes the event out of your calendar.'),
         },
         await eventCard(event, site, false),
         upcomingEventsButton(),
