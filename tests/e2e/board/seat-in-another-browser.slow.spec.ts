@@ -37,7 +37,7 @@ async function openOnPhone(browser: Browser, path: string): Promise<Page> {
 async function anEvening(page: Page, browser: Browser, settings?: object) {
   const startsAt = new Date(Date.now() + 300_000)
   const times = { startsAt, endsAt: new Date(+startsAt + 3_600_000) }
-  const { id, slug } = await aMeeting('At a table', { ...times, mode: 'in-person' })
+  const { id, slug } = await aMeeting('At a table', { ...times, mode: 'in-person', place: 'Back room' })
   eventIds.push(id)
 
   const email = freshAddress('asha')

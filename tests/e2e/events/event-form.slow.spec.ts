@@ -12,6 +12,8 @@ test.beforeEach(async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/organize/events/new')
   await page.getByLabel('Title').fill(`One form ${newId().slice(0, 6)}`)
+  // The form suggests the latest event's format, which is any other test's.
+  await page.getByLabel('Format').selectOption('online')
   // The draft is kept once the page's scripts run.
   await expect.poll(() => page.evaluate(() => JSON.stringify(sessionStorage))).toContain('One form')
 })
@@ -19,7 +21,6 @@ test.beforeEach(async ({ page }) => {
 test('a new event repeats and asks questions, from one screen', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Save draft' })).toBeInViewport({ ratio: 1 })
   await page.getByLabel('Date').fill('2096-01-12')
-  await page.getByLabel('Format').selectOption('online')
   await unfold(page, 'Questions')
   await page.getByLabel('Question 1').fill('T-shirt size')
   await page.getByLabel('Type').first().selectOption('One of several')

@@ -103,6 +103,8 @@ export async function publishEvent(page: Page, title: string, inDays = 20): Prom
   await page.getByLabel('Date').fill(new Date(Date.now() + inDays * 86_400_000).toISOString().slice(0, 10))
   await page.getByLabel('Start').fill('18:00')
   await page.getByLabel('End', { exact: true }).fill('19:00')
+  // The form suggests the latest event's format, which is any other test's.
+  await page.getByLabel('Format').selectOption('online')
   await page
     .getByRole('button', { name: /Save|Create/ })
     .first()
