@@ -45,7 +45,11 @@ export default defineConfig({
   // Usually immediate. But after a form was sent, this includes the start of the next page's scripts, which has taken
   // over 15 seconds on a busy machine.
   expect: { timeout: 60_000 },
-  reporter: [['list'], ['json', { outputFile: 'tests/.results/e2e.json' }]],
+  reporter: [
+    ['list'],
+    ['json', { outputFile: 'tests/.results/e2e.json' }],
+    ['./tests/support/runner/progress-reporter.ts'],
+  ],
   use: {
     // Otherwise a missing button takes a test's whole ten minutes.
     actionTimeout: 90_000,

@@ -14,7 +14,11 @@ const inOrder = ['--in-order', 'run the files in one worker, in the given order'
 export const contributorHelp = {
   dev: { does: 'Run the site with hot reload.', takes: '', options: [envFile] },
   test: { does: 'Run the quick tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
-  'test-slow': { does: 'Run the slow tests, or only these files.', takes: '[FILE...]', options: [date, inOrder] },
+  'test-slow': {
+    does: 'Run the slow tests, or only these files.',
+    takes: '[FILE...]',
+    options: [date, inOrder, ['--half NAME', 'run only one half: browsers or rest']],
+  },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
   'test-server': { does: 'Run the tests of deploy and setup on Debian, as root.', takes: '', options: [] },
   check: {

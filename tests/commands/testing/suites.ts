@@ -78,6 +78,7 @@ export async function vitest(
     '--reporter=json',
     `--outputFile.json=${file}`,
     '--reporter=./tests/support/runner/file-order.ts',
+    '--reporter=./tests/support/runner/progress-reporter.ts',
   ]
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
   const { code, output } = await runTool('vitest', args, {

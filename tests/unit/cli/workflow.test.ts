@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { halves } from '#tests/commands/testing/halves'
 
 const folder = '.github/workflows'
 const workflows = readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
@@ -13,7 +14,7 @@ it('runs the same commands as contributors', () => {
   expect(ours.filter((line) => /^ +(?:- )?run:/.test(line)).map((line) => line.trim())).toEqual([
     '- run: npm audit --audit-level=high',
     '- run: npm test',
-    '- run: npm run test:slow',
+    `- run: npm run test:slow -- --half \${{ matrix.half }}`,
     '- run: npm test',
     '- run: npm run test:browsers',
     '- run: npm run check -- tests/own-sites/first-start.test.ts',
@@ -27,6 +28,10 @@ it('gives each tier a job that waits for no other', () => {
     expect(steps.filter(({ run }) => run)).toHaveLength(1)
     expect(needs).toBeUndefined()
   }
+})
+
+it('has a job for each half of the slow tier', () => {
+  expect(read('test').jobs.slow.strategy).toEqual({ 'fail-fast': false, matrix: { half: Object.keys(halves) } })
 })
 
 it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
