@@ -113,8 +113,10 @@ function checkSeats(world: World, event: StoredEvent, before: StoredEvent | unde
   }
 }
 
-/** Feed readers show notes again if their id changes. */
+/** Feed readers show notes again if their id changes. That is right only for the new draft after Start over. */
 function checkFeedId(event: StoredEvent, before: StoredEvent | undefined): void {
+  if (event.notes?.isEmptyDraft && event.board?.stage === 'before') return
+
   if (before?.notes && event.notes && before.notes.feedId !== event.notes.feedId)
     throw new Breach('Notes keep their id in the feeds', labelOf(event))
 }

@@ -1,6 +1,6 @@
 'use client'
 
-import { Check, ChevronUp, Minus, Pause, Play, Plus, Speech, ThumbsUp, Timer } from 'lucide'
+import { Check, ChevronUp, Minus, Pause, Play, Plus, SkipForward, Speech, ThumbsUp, Timer } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { ActionButton, useActionCommand } from '#components/board/parts/command-button.tsx'
@@ -56,6 +56,9 @@ function TimerItems(): ReactNode {
       </ActionItem>
       <ActionItem action="start-thumb-vote" icon={ThumbsUp}>
         {t('Start thumb vote')}
+      </ActionItem>
+      <ActionItem action="skip" icon={SkipForward}>
+        {t('Skip topic')}
       </ActionItem>
       <ActionItem action="finish" icon={Check}>
         {t('Finish topic')}

@@ -1,9 +1,11 @@
 import type { BoardState } from '#components/board/live/store.ts'
 import { isModerator } from '#components/board/seat/people.ts'
 import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
-import type { Instant, Meeting } from '#domains/board/model/state'
+import type { Id, Instant, Meeting } from '#domains/board/model/state'
+import { wasReached } from '#domains/board/rules/going-back'
 import { meetingHasOpened } from '#domains/board/rules/meeting-time'
 import { isClosingRoundOpen } from '#domains/board/view/takeaways'
+import type { TopicView } from '#domains/board/view/view'
 
 /** Whether the viewer took part in the meeting, as the server has decided, and was not removed. */
 function tookPart({ me }: BoardState): boolean {
@@ -28,4 +30,12 @@ export function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
   if (!meeting || view.closedAt === null) return false
 
   return view.closedAt < Date.parse(meeting.startsAt) && !wasClosedInMeeting({ view }, meeting)
+}
+
+/** The topics that get a heading in the notes, as far as the viewer can tell. Finished ones come first. */
+export function reachedTopicsOf({ view, index }: BoardState): TopicView[] {
+  const hasVisibleNote = (id: Id) => index.linesOf.get(id)?.some(({ hidden }) => !hidden) ?? false
+  return view.topics
+    .filter((topic) => wasReached(topic, hasVisibleNote(topic.id)))
+    .toSorted((a, b) => Number(a.status !== 'discussed') - Number(b.status !== 'discussed'))
 }

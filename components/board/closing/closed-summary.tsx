@@ -3,11 +3,10 @@
 import { ArrowRight } from 'lucide'
 import { type ReactNode, use } from 'react'
 import { BarMiddle } from '#components/board/bar/bar.tsx'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
-import { mayReopen } from '#components/board/seat/people.ts'
 import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { useTypedIds } from '#components/board/takeaway/answers-context.tsx'
@@ -18,7 +17,8 @@ import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
-import { wasClosedInMeeting } from './closed-board.ts'
+import { reachedTopicsOf, wasClosedInMeeting } from './closed-board.ts'
+import { ClosedEarlyNotice } from './closed-early-notice.tsx'
 import { ClosingRound } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
@@ -45,11 +45,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
   const cancelled = useBoard(({ view }) => view.cancelled)
   return (
     <div className="board-body board-closed">
-      {isEarly && !cancelled ? (
-        <p className="board-notice col-span-full">
-          {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
-        </p>
-      ) : null}
+      {isEarly && !cancelled ? <ClosedEarlyNotice wasHeld={wasHeld} /> : null}
       <ClosingRound
         wasHeld={wasHeld}
         seatOffer={wasHeld && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
@@ -72,16 +68,15 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
 
 function AllTopicsAndNotes(): ReactNode {
   const hasTopics = useBoard(({ view }) => view.topics.length > 0)
-  const discussedIds = useTopicIds('discussed')
-  const openIds = useTopicIds('open')
-  const parkedIds = useTopicIds('parked')
+  const ids = [...useTopicIds('discussed'), ...useTopicIds('open'), ...useTopicIds('parked')]
+  const reachedIds = useBoard(reachedTopicsOf, haveSameItems).map(({ id }) => id)
   if (!hasTopics) return null
 
   return (
     <details className="fold" open={use(AllTopicsContext)}>
       <summary>{t('All topics and notes')}</summary>
-      <TopicGroup ids={discussedIds} title={t('Discussed')} />
-      <TopicGroup ids={[...openIds, ...parkedIds]} title={t('Not reached')} />
+      <TopicGroup ids={ids.filter((id) => reachedIds.includes(id))} title={t('Discussed')} />
+      <TopicGroup ids={ids.filter((id) => !reachedIds.includes(id))} title={t('Not reached')} />
     </details>
   )
 }
@@ -90,17 +85,11 @@ function AllTopicsAndNotes(): ReactNode {
 export function ClosedBar(): ReactNode {
   const { practice } = useBoardLive()
   const { wasHeld } = useClosedState()
-  const reopens = useBoard(mayReopen)
   return (
     <>
       {wasHeld ? <RatingScale /> : null}
       <BarMiddle />
       {wasHeld && !practice ? <NotesButtons /> : null}
-      {!wasHeld && reopens ? (
-        <CommandButton className="next-step needs-script" command={{ type: 'reopen' }}>
-          {t('Reopen the board')}
-        </CommandButton>
-      ) : null}
     </>
   )
 }

@@ -9,10 +9,11 @@ import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { TopicView } from '#domains/board/view/view'
 import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
+import { reachedTopicsOf } from './closed-board.ts'
 
 /** The discussed topics with their minutes, as a bar and a list. */
 export function TimeSpent(): ReactNode {
-  const topics = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
+  const topics = useBoard(reachedTopicsOf, haveSameItems)
   const people = useBoard(({ view }) => view.counts.people + view.paperVoters)
 
   const parts = topics.map(({ spentMs: ms, table }) => ({ ms, table }))

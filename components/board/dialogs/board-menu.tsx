@@ -3,6 +3,7 @@
 import {
   Bell,
   ClipboardList,
+  Eraser,
   GraduationCap,
   History,
   Keyboard,
@@ -23,6 +24,7 @@ import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { CommandItem, DialogItem, MenuItem } from '#components/board/parts/menu-items.tsx'
+import { useMayStartOver } from '#components/board/parts/use-may-start-over.ts'
 import { isModerator, isOnBoard, mayTakeOver, takesChanges } from '#components/board/seat/people.ts'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Icon } from '#components/ui/icon.tsx'
@@ -35,6 +37,7 @@ export function BoardMenu(): ReactNode {
   const isOpen = useBoard(takesChanges)
   const moderator = useBoard((state) => isModerator(state) && !state.view.cancelled)
   const hasLog = useBoard(({ view }) => view.acts.length > 0)
+  const mayStartOver = useMayStartOver()
   return (
     <>
       {moderator ? (
@@ -53,6 +56,11 @@ export function BoardMenu(): ReactNode {
         <DialogItem icon={Keyboard} className="not-on-phones" dialog={{ kind: 'shortcuts' }}>
           {t('Shortcuts')}
         </DialogItem>
+        {mayStartOver ? (
+          <DialogItem icon={Eraser} dialog={{ kind: 'start-over' }}>
+            {t('Start over…')}
+          </DialogItem>
+        ) : null}
         <PracticeItems />
       </div>
       <ExportLinks />

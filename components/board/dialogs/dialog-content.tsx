@@ -23,7 +23,8 @@ import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 import { TimerAlertSettingsForm } from './alerts-form.tsx'
 import { BoardMenu } from './board-menu.tsx'
-import { CloseBoardConfirmation, Confirmation } from './confirm.tsx'
+import { CloseBoardConfirmation } from './close-board.tsx'
+import { Confirmation } from './confirm.tsx'
 import { GuestNameForm } from './guest-name-form.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
 import { MissedChanges } from './missed-changes.tsx'
@@ -32,6 +33,7 @@ import { ParticipantList } from './participant-list.tsx'
 import { PhaseTimerForm } from './phase-timer-form.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { ShareSheet } from './share.tsx'
+import { StartOverConfirmation } from './start-over.tsx'
 
 const titles = perLanguage(() => ({
   menu: t('Menu'),
@@ -62,6 +64,7 @@ const titles = perLanguage(() => ({
   'reset-votes': t('Reset all votes?'),
   'carry-over': t('Carry over to the next event'),
   close: t('Start the closing round?'),
+  'start-over': t('Start over?'),
 }))
 
 export function dialogTitleOf(dialog: DialogRequest, state: BoardState): string {
@@ -137,6 +140,8 @@ export function DialogContent({ dialog, close }: { dialog: DialogRequest; close:
       return <CarryOverList />
     case 'close':
       return <CloseBoardConfirmation close={close} />
+    case 'start-over':
+      return <StartOverConfirmation close={close} />
     case 'confirm':
       return <Confirmation text={dialog.text} choices={dialog.choices} close={close} />
   }

@@ -63,6 +63,8 @@ function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: En
       return t('The board closed by itself')
     case 'reopen':
       return byYou ? t('You reopened the board') : t('{name} reopened the board', { name })
+    case 'start-over':
+      return byYou ? t('You started over') : t('{name} started over', { name })
     case 'start-clock':
       return byYou ? t('You set a timer') : t('{name} set a timer', { name })
     case 'stop-clock':

@@ -44,7 +44,7 @@ function whoCanJoinText(admission: Admission, locked: boolean, membersOnly: bool
 
 /** The board's link, wall and QR code. Moderators also see the admission code and can lock the board. */
 export function ShareSheet(): ReactNode {
-  const { joinAddress, mode } = useBoardEvent()
+  const { joinAddress, mode, isDraft } = useBoardEvent()
   const membersOnly = useIsMembersOnly()
   const whoCanJoin = useBoard(({ view }) => whoCanJoinText(view.settings.admission, view.locked, membersOnly))
   const code = useBoard(({ me }) => me?.code)
@@ -52,6 +52,7 @@ export function ShareSheet(): ReactNode {
   // People at a table scan the code from this screen.
   const leadsWithQrCode = mode !== 'online'
   const [showsQrCode, showQrCode] = useState(false)
+  if (isDraft) return <PublishFirst />
   if (!joinAddress)
     return (
       <>
@@ -79,6 +80,18 @@ export function ShareSheet(): ReactNode {
         {moderator ? <AdmissionItems hasCode={code !== undefined} /> : null}
       </div>
       <RefusalMessage place="invite" />
+    </>
+  )
+}
+
+function PublishFirst(): ReactNode {
+  const { id } = useBoardEvent()
+  return (
+    <>
+      <p>{t('This event is a draft. Guests can’t join until it’s published.')}</p>
+      <div>
+        <ButtonLink href={paths.organizeEvent(id)}>{t('Manage event')}</ButtonLink>
+      </div>
     </>
   )
 }

@@ -54,8 +54,10 @@ export function PhaseItems(): ReactNode {
 }
 
 function ReopenItem(): ReactNode {
-  const { hasNotes, endsAt } = useBoardEvent()
+  const { hasNotes, startsAt, endsAt } = useBoardEvent()
   const hasEnded = useTimeHasCome(Date.parse(endsAt))
+  // Closing a board before the start doesn't end its event.
+  const endedEvent = useBoard(({ view }) => (view.closedAt ?? 0) >= Date.parse(startsAt))
   if (!useBoard(mayReopen)) return null
 
   return (
@@ -64,7 +66,11 @@ function ReopenItem(): ReactNode {
         {t('Reopen the board')}
       </CommandItem>
       {hasNotes && !hasEnded ? (
-        <p className="menu-hint">{t('The notes stay published, but the event is on again and takes RSVPs.')}</p>
+        <p className="menu-hint">
+          {endedEvent
+            ? t('The notes stay published, but the event is on again and takes RSVPs.')
+            : t('The notes stay published.')}
+        </p>
       ) : null}
     </>
   )

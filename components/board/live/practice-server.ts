@@ -28,15 +28,6 @@ export type PracticeServer = { serverFor(kind: Kind): BoardServer; snapshot(kind
 /** The wall is in the moderator's browser, where a real one shows private notes too. */
 const withPublicNotes = (board: Board): Board => ({ ...board, settings: { ...board.settings, notesHidden: false } })
 
-/** Practice topics take only seconds, and the notes of simulated people don't make the discussion real. */
-function withoutParking(command: BoardCommand): BoardCommand {
-  const mayPark =
-    command.type === 'next-topic' ||
-    command.type === 'finish-topic' ||
-    (command.type === 'set-phase' && command.phase === 'closed')
-  return mayPark ? { ...command, keepUntouched: false } : command
-}
-
 /**
  * Runs a practice board in the browser, with the same rules as a real one. It serves one event stream at a time.
  * Simulated people act only while a stream is open.
@@ -123,7 +114,7 @@ export function createPracticeServer(first: Board): PracticeServer {
   const serverFor = (kind: Kind): BoardServer => ({
     practice: true,
     send: async (command) => {
-      const done = execute(withoutParking(command), { id: practiceModeratorId, moderator: true })
+      const done = execute(command, { id: practiceModeratorId, moderator: true })
       return done.ok ? { kind: 'saved', version: board.version } : { kind: 'refused', refusal: done.failure }
     },
     join: async () => ({ ok: true }),

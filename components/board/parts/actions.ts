@@ -47,15 +47,19 @@ function start(state: BoardState): CommandDraft | null {
   return topic && mayStartTopic(state) ? { type: 'start-topic', topicId: topic.id } : null
 }
 
-function finish({ timebox }: Current): CommandDraft {
+type EndTopicCommand = Extract<CommandDraft, { type: 'finish-topic' | 'next-topic' }>
+
+function finish({ timebox }: Current): EndTopicCommand {
   return { type: 'finish-topic', timeboxId: timebox.id }
 }
 
-function goToNextTopic(current: Current, state: BoardState): CommandDraft {
+function goToNextTopic(current: Current, state: BoardState): EndTopicCommand {
   const topic = nextTopicOf(state)
-  return topic
-    ? { type: 'next-topic', timeboxId: current.timebox.id, topicId: topic.id, keepUntouched: true }
-    : { type: 'finish-topic', timeboxId: current.timebox.id, keepUntouched: true }
+  return topic ? { type: 'next-topic', timeboxId: current.timebox.id, topicId: topic.id } : finish(current)
+}
+
+function skip(current: Current, state: BoardState): EndTopicCommand {
+  return { ...goToNextTopic(current, state), parkTopicIds: [current.topicId] }
 }
 
 function stopCountdown({ timebox }: Current, state: BoardState): CommandDraft | null {
@@ -122,6 +126,7 @@ const actions = {
   'next-speaker': onTopic(callOnNextSpeaker),
   'next-topic': onTopic(goToNextTopic),
   finish: onTopic(finish),
+  skip: onTopic(skip),
   park: onTopic(({ topicId }, state) => (isModerator(state) ? { type: 'park-topic', topicId } : null)),
 
   'phase-collecting': switchTo('collecting'),

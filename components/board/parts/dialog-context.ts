@@ -9,7 +9,7 @@ import type { Id } from '#domains/board/model/state'
 export type DialogRequest =
   | { kind: 'menu' | 'invite' | 'people' | 'name' | 'log' | 'shortcuts' | 'alerts' | 'missed' | 'join' }
   | { kind: 'settings' | 'phase-timer' | 'paper' | 'reset-votes' | 'tables' | 'choose-table' | 'speakers' }
-  | { kind: 'close' | 'carry-over' | 'edit-takeaway' }
+  | { kind: 'close' | 'start-over' | 'carry-over' | 'edit-takeaway' }
   | { kind: 'propose' | 'sign-in'; idea?: string }
   | { kind: 'topic' | 'edit' | 'edit-title' | 'merge'; topicId: Id }
   | { kind: 'note' | 'edit-note' | 'takeaway'; lineId: Id }

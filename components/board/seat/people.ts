@@ -55,9 +55,14 @@ export function mayWriteNotes(state: BoardState): boolean {
   return isOnBoard(state) && takesChanges(state) && !state.view.notesWithheld
 }
 
+/** Whether the viewer moderates, and not just as the acting moderator. */
+export function isAppointedModerator({ me, view }: BoardState): boolean {
+  return me?.moderator === true && view.deputyId !== me.id
+}
+
 /** An acting moderator can undo their close, but not reopen the board later. */
-export function mayReopen({ me, view }: BoardState): boolean {
-  return view.phase === 'closed' && me?.moderator === true && view.deputyId !== me.id && !view.cancelled
+export function mayReopen(state: BoardState): boolean {
+  return state.view.phase === 'closed' && isAppointedModerator(state) && !state.view.cancelled
 }
 
 /** The 7 in “7 here”. While people meet in a room, it includes locked phones, as the votes do. */

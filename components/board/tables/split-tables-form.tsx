@@ -17,7 +17,8 @@ const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at +
 
 export function SplitTablesForm(): ReactNode {
   // A practice board has no short link, and so no cards or walls.
-  const { slug, joinAddress: address } = useBoardEvent()
+  const { slug, joinAddress, isDraft } = useBoardEvent()
+  const address = isDraft ? null : joinAddress
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
   const [count, choose] = useState(

@@ -3,9 +3,10 @@
 import { createContext, type ReactNode, use, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { draftOwnerOf } from '#components/board/parts/use-draft.ts'
+import { useOnStartOver } from '#components/board/parts/use-on-start-over.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#domains/board/model/state'
-import { wasReturned } from '#domains/board/rules/going-back'
+import { hasRun } from '#domains/board/rules/going-back'
 import type { BoardView, TopicView } from '#domains/board/view/view'
 import { wholeHour } from './topics-to-ask-about.ts'
 
@@ -49,6 +50,13 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
     storeTabDraft(draftKey(who, answerKey(boardId, questionId)), text)
   }
 
+  // The real meeting must not begin with a rehearsal's unsent answers.
+  useOnStartOver(() => {
+    for (const questionId of Object.keys(drafts)) setDraft(questionId, '')
+    setFocusedId(null)
+    announcedIds.clear()
+  })
+
   return (
     <AnswersContext value={{ drafts, isRestored, focusedId, announcedIds, setDraft, setFocusedId }}>
       {children}
@@ -60,9 +68,7 @@ const idIfDiscussed = ({ id, status }: TopicView) => (status === 'discussed' ? [
 
 /** Skips topics that never started, since a reloaded practice board starts over with the same ids. */
 function readStoredDrafts(who: string, boardId: Id, view: BoardView): Answers['drafts'] {
-  const startedIds = view.topics
-    .filter(({ id, status }) => status !== 'open' || wasReturned(view, id))
-    .map(({ id }) => id)
+  const startedIds = view.topics.filter((topic) => topic.status !== 'open' || hasRun(topic)).map(({ id }) => id)
   const drafts = [...startedIds, wholeHour].map((id) => [id, readTabDraft(draftKey(who, answerKey(boardId, id)))])
   return Object.fromEntries(drafts.filter(([, text]) => text))
 }

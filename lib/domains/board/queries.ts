@@ -4,7 +4,7 @@ import { missedMeeting } from '#domains/board/decide/seat'
 import { identifyNamedPerson, identifyViewer } from '#domains/board/live/batched-session-lookups'
 import { privateViewOf, viewerAccessOf } from '#domains/board/live/reader'
 import { findParticipantByPersonId, type Id, type Stage } from '#domains/board/model/state'
-import { occasionOf } from '#domains/board/rules/meeting-time'
+import { meetingHasOpened, occasionOf } from '#domains/board/rules/meeting-time'
 import { apiViewKindOf } from '#domains/board/rules/policy'
 import { countPeopleInRoom } from '#domains/board/rules/room'
 import { seatNeedsSignIn } from '#domains/board/rules/seat'
@@ -136,8 +136,13 @@ export type OpenTopics = {
 /**
  * The topics in the public view of an event's board, without those that are hidden or that their author deleted on
  * leaving. Most votes first, if votes may be seen. Null if there is no board yet.
+ * @param keepsRehearsed - before the event, also lists topics that aren't waiting, as the API and emails do
  */
-export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
+export async function getPublicTopicsOfEvent(
+  actor: Actor,
+  eventId: Id,
+  { keepsRehearsed = false } = {},
+): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
   if (!found || !maySeeEvent(actor, found)) return null
   const { board, status, meeting, now } = found
@@ -145,13 +150,15 @@ export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise
   const ballot = me && board.ballots.get(me.id)
   const { stage, proposing, voting, topics } = viewBoard(board, 'public', status === 'cancelled')
   const isHeld = occasionOf(board, meeting, now) === 'meeting' && (meeting.hasTime || stage === 'running')
+  const listsAll = keepsRehearsed || meetingHasOpened(meeting, now)
+  const listed = topics.filter((topic) => listsAll || topic.status === 'open')
   return {
     stage,
     live: status === 'published' && isHeld,
     proposing,
     voting,
-    secret: topics.filter((topic) => topic.secret).length,
-    topics: topics
+    secret: listed.filter((topic) => topic.secret).length,
+    topics: listed
       .filter((topic) => !topic.hidden && !topic.secret && !board.topics.get(topic.id)?.takenBack)
       .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
       .map(({ id, title, position, votes }) => ({

@@ -75,6 +75,16 @@ export async function saveVersion(
   await pruneOldTextVersions(tx, { ...owner, formId: null }, maxVersions)
 }
 
+/**
+ * Moves a text and everyone's unsaved changes to its versions, before it is replaced by an unrelated one. Generated drafts
+ * are deleted, or their lines would count as withdrawn from the board, and be left out of those versions.
+ */
+export async function keepOnlyAsVersion(tx: Tx, owner: VersionOwner, text: SavedText): Promise<void> {
+  await saveVersion(tx, owner, text, null)
+  await tx.textVersion.updateMany({ where: { ...owner, ...isUnsaved }, data: { setAside: true } })
+  await tx.textVersion.deleteMany({ where: { ...owner, fromBoard: true } })
+}
+
 export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resumedId }: OwnAutosaves): Promise<void> {
   const resumed = resumedId ? [{ id: resumedId, formId: { not: null } }] : []
   await tx.textVersion.deleteMany({ where: { authorId, OR: [{ formId }, ...resumed] } })

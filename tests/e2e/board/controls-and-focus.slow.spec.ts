@@ -2,7 +2,14 @@ import { type APIRequestContext, expect, type Locator, type Page } from '@playwr
 import { newId } from '#lib/ids'
 import { expectInSight } from '#tests/e2e/evening/in-sight'
 import { untilSaved } from '#tests/e2e/evening/people'
-import { answerField, bottomBar, chooseInMenu, chooseInMore, choosePhase } from '#tests/e2e/support/board-page'
+import {
+  answerField,
+  bottomBar,
+  chooseInMenu,
+  chooseInMore,
+  chooseInTimer,
+  choosePhase,
+} from '#tests/e2e/support/board-page'
 import { test as base } from '#tests/e2e/support/browser'
 import { roomTopics } from '#tests/support/board/full-room'
 import { joinBoardAs } from '#tests/support/browser/guest'
@@ -304,7 +311,7 @@ test('a discussed topic goes back to the list, gets a new title there, and a ski
   await page.keyboard.press('Enter')
   await expect(queue.getByRole('heading', { name: 'Green tea' })).toBeVisible()
 
-  await button(page, 'Next topic').click()
+  await chooseInTimer(page, 'Skip topic')
   await expect(page.getByRole('button', { name: /^Undo: You parked the topic/ })).toBeVisible()
 })
 

@@ -1,6 +1,6 @@
 import { type Browser, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { chooseInMore, choosePhase, openMore } from '#tests/e2e/support/board-page'
+import { chooseInMore, chooseInTimer, choosePhase, openMore } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { expectDraft } from '#tests/e2e/support/notes-draft'
 import { awaitConfirmLink, confirmSeat, expectSeatSaved, openBoardAsGuest } from '#tests/support/browser/guest'
@@ -97,8 +97,7 @@ test('an event with timeboxes of seconds, from its creation to a topic on the ne
   await organizer.getByRole('button', { name: 'add one minute' }).click()
   await organizer.getByRole('button', { name: 'Pause' }).click()
   await expect(stage.getByText('paused').first()).toBeVisible()
-  await organizer.getByRole('button', { name: 'Finish topic' }).click()
-  // It had only just started, so it is parked.
+  await chooseInTimer(organizer, 'Skip topic')
   await expect(watcher.getByText('No topics are left.')).toBeVisible()
 
   await visitor.getByRole('button', { name: 'Propose', exact: true }).first().click()

@@ -296,7 +296,7 @@ async function closeBoard() {
   // She starts one topic too many.
   await untilSaved(olga.laptop, () => chooseInMore(olga.laptop, queues, /^Start discussing/))
   await choosePhase(olga.laptop, 'Closing round…')
-  await expectToRead(olga.laptop, 'has only just started, so we’ll park it.')
+  await olga.laptop.getByRole('checkbox', { name: 'We didn’t get to' }).check()
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start closing round'))
   tally.isOver = true
 

@@ -50,6 +50,8 @@ test('the tour leads from a stranger on a topic’s page to published notes, als
   await test.step('4. moderate in another browser', moderate)
   await test.step('5. start the closing round', closeBoard)
   await test.step('6. publish the notes', publishNotes)
+  await test.step('7. start over', startOver)
+  await test.step('run four topics in seconds, with notes on two, and publish four', runFourTopics)
 })
 
 /** A label that the tour must name, so that the manual and this test change together. */
@@ -171,4 +173,51 @@ async function publishNotes() {
   await visitor.locator(`main a[href="${notesPath}"]`).first().click()
   await expect(visitor).toHaveURL(notesPath)
   for (const text of [note, answer, 'Listening was worth it']) await expectToRead(visitor, text)
+}
+
+async function startOver() {
+  const openDialog = async () => {
+    await organizer.goto(listener.url())
+    await press(organizer, `${fromTour('Start over')}…`)
+  }
+  const dialog = organizer.getByRole('dialog')
+
+  await openDialog()
+  await press(dialog, 'Edit notes')
+  await press(organizer, fromTour('Save and unpublish'))
+  await expectToRead(organizer, 'Unpublished.')
+
+  await openDialog()
+  await expect(dialog).toContainText('We’ll delete 4 notes by 3 people. This can’t be undone.')
+  await untilSaved(organizer, () => press(dialog, 'Start over'))
+  await expect(button(listener, `Vote for ${queues}`)).toBeVisible()
+}
+
+async function runFourTopics() {
+  await untilSaved(organizer, () => press(organizer, 'Start voting'))
+  await press(organizer, 'Start the discussion')
+
+  const running = organizer.locator('.stage-note', { hasText: 'Discussing now' }).getByRole('heading').last()
+  const titles: string[] = []
+  for (const text of ['First note', null, 'Second note', null]) {
+    if (titles.length > 0) await untilSaved(organizer, () => press(organizer, 'Next topic'))
+    await expect(running).not.toHaveText(titles.at(-1) ?? '')
+    titles.push(String(await running.textContent()))
+    if (!text) continue
+
+    await organizer.getByLabel(/^Add a note to/).fill(text)
+    await untilSaved(organizer, () => organizer.keyboard.press('Enter'))
+  }
+
+  await choosePhase(organizer, 'Closing round')
+  await expect(organizer.getByRole('checkbox', { name: 'We didn’t get to' })).not.toBeChecked()
+  await press(organizer, 'Start closing round')
+  await expectDraft(organizer, await eventIdOf(organizer)).toContain('Second note')
+  await press(organizer, 'Edit notes')
+  await press(organizer, 'Save and publish')
+  await expectToRead(organizer, 'Published. Everyone can read them now.')
+
+  await visitor.reload()
+  for (const name of titles) await expect(visitor.getByRole('heading', { name, level: 2 })).toBeVisible()
+  await expect(visitor.getByRole('main')).not.toContainText(note)
 }

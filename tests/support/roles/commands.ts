@@ -88,6 +88,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   undo: { cells: refusing('not-the-last-act'), send: ({ mine }) => ({ actId: mine }) },
   'set-phase': { cells: moderators, send: () => ({ phase: 'voting' }) },
   reopen: { cells: moderators, on: 'closed' },
+  'start-over': { cells: moderators, on: 'closed' },
   'change-name': { cells: `not-joined 200 ${'guests-only '.repeat(5)}`, send: () => ({ name: 'Johnny' }) },
   'set-tables': { cells: moderators, send: () => ({ count: 2 }) },
   // Who may run a table of a split room: tested in `tables.slow.test`.

@@ -14,6 +14,8 @@ export const noon: Instant = Date.UTC(2026, 10, 12, 12)
 export const seconds = (count: number): number => count * 1000
 export const minutes = (count: number): number => seconds(count * 60)
 
+export const eventTomorrow = { startsAt: '2026-11-13T12:00:00Z', endsAt: '2026-11-13T13:00:00Z', hasTime: true }
+
 export const settings: Settings = {
   votesEach: 3,
   stacking: false,

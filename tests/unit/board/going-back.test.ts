@@ -94,7 +94,7 @@ it('decides for each table, and goes back only if all their topics are untouched
 
 describe('Back to the list', () => {
   const returnTea = { type: 'return-topic', id: 'step', topicId: 'tea' } as const
-  const discussed = moderate(trial, noteOn('tea'), { type: 'finish-topic' })
+  const discussed = act(moderate(trial, noteOn('tea')), mo, { type: 'finish-topic' }, noon + seconds(20))
   const returned = moderate(discussed, returnTea)
 
   it('is for moderators, and discussed topics on an open board', () => {
@@ -137,4 +137,35 @@ describe('Back to the list', () => {
 
     expect(act(closed, bo, { type: 'add-topic-takeaway', topicId: 'tea', text: 'Green' }).lines.size).toBe(2)
   })
+})
+
+describe('parkTopicIds', () => {
+  const parkTea = { keepUntouched: false, parkTopicIds: ['tea'] }
+
+  it.each([
+    { step: next, kind: 'skip-topic' },
+    { step: { ...next, topicId: 'gone' }, kind: 'park-topic' },
+    { step: close, kind: 'phase-closed' },
+  ])('parks the topic however long it ran, as one $kind that can be undone', ({ step, kind }) => {
+    for (const now of [noon, noon + minutes(3)]) {
+      const after = act(trial, mo, { ...step, ...parkTea }, now)
+
+      expect([teaIn(after), after.acts.get('step')?.kind]).toEqual(['parked', kind])
+      expect(moderate(after, undo)).toMatchObject({ topics: trial.topics, current: trial.current })
+    }
+  })
+
+  it('ignores topics that the command doesn’t end', () => {
+    const after = moderate(trial, { ...close, ...parkTea, parkTopicIds: ['naps', 'gone'] })
+
+    expect([...after.topics.values()].map(({ status }) => status)).toEqual(['discussed', 'open', 'open'])
+  })
+})
+
+it('keeps an author from withdrawing a parked topic with others’ notes, but only if it has run', () => {
+  const park = { type: 'park-topic', topicId: 'tea' } as const
+  const withdraw = { type: 'withdraw-topic', topicId: 'tea' } as const
+
+  expect(answer(act(moderate(trial, noteOn('tea')), mo, park, noon + seconds(5)), ana, withdraw)).toBe('has-notes')
+  expect(teaIn(act(moderate(waiting, noteOn('tea'), park), ana, withdraw))).toBe('removed')
 })

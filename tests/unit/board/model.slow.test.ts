@@ -208,7 +208,7 @@ describe('after any history', () => {
       lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
     always(({ before, after, command, by }) => {
-      if (before.stage !== 'closed' || ['forget', 'undo', 'reopen'].includes(command.type)) return
+      if (before.stage !== 'closed' || ['forget', 'undo', 'reopen', 'start-over'].includes(command.type)) return
       const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest', 'clear-attendance'].includes(
         command.type,
       )

@@ -17,7 +17,7 @@ import type {
 import { earlierTopicKey, type Sources } from '#domains/board/rules/carry-over'
 import { moderatesThisBoard } from '#domains/board/rules/policy'
 import { aimsOf } from '#tests/unit/board/aims'
-import { type CommandDraft, noon } from '#tests/unit/board/boards'
+import { type CommandDraft, eventTomorrow, noon } from '#tests/unit/board/boards'
 
 /** A random try. `pick` chooses among what is on the board, so that most tries find something. */
 export type Try = { type: CommandDraft['type']; who: number; pick: number; passes: number }
@@ -27,7 +27,13 @@ export function actorOf(board: Board, who: number): BoardActor {
   const me = board.participants.get(`p${who}`)
   // Varies the time without a moderator, so that standing in is both accepted and refused.
   const standIn = { going: who < 3, awayMs: [90_000, 30_000, 90_000, null][board.version % 4] ?? null }
-  return { id: `p${who}`, moderator: who === 0 || moderatesThisBoard(board, me), standIn, sources }
+  return {
+    id: `p${who}`,
+    moderator: who === 0 || moderatesThisBoard(board, me),
+    standIn,
+    sources,
+    meeting: eventTomorrow,
+  }
 }
 
 /** Topics of an earlier board: one by a guest, one anonymous, one already carried over, and one that did not remain. */

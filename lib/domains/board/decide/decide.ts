@@ -24,9 +24,11 @@ import {
 import { editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#domains/board/rules/carry-over'
 import { boardSizeOf, checkBoardCapacity } from '#domains/board/rules/limits'
+import type { MeetingTimes } from '#domains/board/rules/meeting-time'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#domains/board/rules/policy'
 import { isRecordedInModeratorLog, refusalOfCommand } from '#domains/board/rules/rules'
 import { boardAsRsvpLinkKnowsIt, boardAsSeatKnowsIt } from '#domains/board/rules/seat'
+import { checkEventAllowsStartOver } from '#domains/board/rules/start-over'
 import { checkConflictWithVotes } from '#domains/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import {
@@ -44,6 +46,7 @@ import { closeLeftOpenBoard } from './close-left-open.ts'
 import {
   decideTimebox,
   decideTimerCommand,
+  type EndingOptions,
   endTopics,
   topicStartedEventOf,
   withoutUnavailableNextTopic,
@@ -76,6 +79,7 @@ type ParticipantActor = {
   moderator: boolean
   appointed?: boolean
   started?: boolean
+  meeting?: MeetingTimes
   standIn?: ActingModeratorFacts
   sources?: Sources
   office?: ReadonlySet<Id>
@@ -168,12 +172,14 @@ function checkActingModeratorLimits(
 function checkServerOnlyRules(
   board: Board,
   command: BoardCommand,
-  { id, standIn, sources = new Map(), office }: ParticipantActor,
+  { id, standIn, sources = new Map(), office, meeting }: ParticipantActor,
   at: Instant,
 ): RefusalCode | null {
   switch (command.type) {
     case 'take-over':
       return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
+    case 'start-over':
+      return checkEventAllowsStartOver(meeting, at)
     case 'remove-participant':
       return isOnlyActingModerator(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
     // A hidden name can't be changed. The notes editor needs that name to warn if it appears in the notes.
@@ -317,6 +323,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return setPhase(board, command, at)
     case 'reopen':
       return [boardReopenedEventOf(board, by.started === true, at)]
+    case 'start-over':
+      return [{ type: 'started-over', at }]
     case 'start-clock': {
       const lengthMs = command.seconds * 1000
       return [{ type: 'clock-started', clock: { id: command.id, lengthMs, endsAt: at + lengthMs }, at }]
@@ -399,7 +407,7 @@ const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
  * The events that change the phase; none if the board is already in it. Leaving the discussion ends every running topic.
  * When voting ends, topics are sorted by votes and the moderator's order is discarded, unless no open topic has votes.
  */
-function setPhase(board: Board, command: { phase: Phase; keepUntouched?: boolean }, at: Instant): BoardEvent[] {
+function setPhase(board: Board, command: EndingOptions & { phase: Phase }, at: Instant): BoardEvent[] {
   const { phase } = command
   if (phase === board.phase) return []
 

@@ -12,7 +12,7 @@ import {
   timeboxSeconds,
 } from '#domains/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#domains/board/model/tables'
-import { isUntouched, progressOfBoard, topicIdsToPark } from '#domains/board/rules/going-back'
+import { isRealDiscussion, isUntouched, progressOfBoard } from '#domains/board/rules/going-back'
 import { headCountOf, OVERRULE_MS, thumbVoteOutcomeOf } from '#domains/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#domains/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -164,25 +164,39 @@ export function topicStartedEventOf(
   return { type: 'topic-started', topicId, timebox, ...tableFieldOf(board, table), at }
 }
 
-/** Finishes running topics, except the untouched ones that the command keeps for later. */
+/** What a command says about the topics that it ends. `phase` is the one that it switches to. */
+export type EndingOptions = { keepUntouched?: boolean; parkTopicIds?: readonly Id[]; phase?: Phase }
+
+/** Finishes running topics, except those that the command keeps for later. */
 export function endTopics(
   board: Board,
   running: readonly RunningTopic[],
-  { keepUntouched, phase }: { keepUntouched?: boolean; phase?: Phase },
+  options: EndingOptions,
   at: Instant,
 ): BoardEvent[] {
-  if (!keepUntouched) return finishTopics(board, running, at)
+  const kept = running.flatMap(({ topicId }) => {
+    const type = keepingEventTypeOf(board, topicId, options, at)
+    return type ? { type, topicId, at } : []
+  })
+  const finished = running.filter(({ topicId }) => !kept.some((event) => event.topicId === topicId))
+
+  return [...kept, ...finishTopics(board, finished, at)]
+}
+
+/** Null if the topic is to be finished. */
+function keepingEventTypeOf(
+  board: Board,
+  topicId: Id,
+  { keepUntouched, parkTopicIds, phase }: EndingOptions,
+  at: Instant,
+): 'topic-parked' | 'start-taken-back' | null {
+  if (parkTopicIds?.includes(topicId)) return 'topic-parked'
+  if (!keepUntouched) return null
 
   const progress = progressOfBoard(board)
-  const goesBack = phase === 'collecting' || phase === 'voting'
-  const idsToPark = topicIdsToPark(progress, at)
-  const kept = running.filter(({ topicId }) =>
-    goesBack ? isUntouched(progress, topicId, at) : idsToPark.includes(topicId),
-  )
-  const finished = running.filter((topic) => !kept.includes(topic))
-
-  const type = goesBack ? 'start-taken-back' : 'topic-parked'
-  return [...kept.map(({ topicId }): BoardEvent => ({ type, topicId, at })), ...finishTopics(board, finished, at)]
+  if (!isUntouched(progress, topicId, at)) return null
+  if (phase === 'collecting' || phase === 'voting') return 'start-taken-back'
+  return isRealDiscussion(progress, at) ? 'topic-parked' : null
 }
 
 function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {

@@ -16,6 +16,12 @@ import { ok, type Result } from '#lib/result'
 import { evolveWithHiddenVotes } from './hidden-votes.ts'
 import type { SystemCommand } from './people.ts'
 
+/**
+ * Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again. The
+ * others replace or delete texts, which the log doesn't keep.
+ */
+const withoutUndo: readonly Logged['type'][] = ['set-tables', 'name-table', 'edit-topic', 'start-over']
+
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function withModeratorLogEntry(
   board: Board,
@@ -27,9 +33,7 @@ export function withModeratorLogEntry(
   if (events.length === 0) return events
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
   const act = { kind, by: by || null, target: logEntryTargetOf(command), ...logFieldsOfParking(command, events) }
-  // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
-  // Nor has a new title, since the log keeps no texts.
-  if (command.type === 'set-tables' || command.type === 'name-table' || command.type === 'edit-topic')
+  if (withoutUndo.includes(command.type))
     return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events

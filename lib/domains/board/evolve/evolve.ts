@@ -1,5 +1,5 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
-import { withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
+import { mapValues, withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import {
   type Board,
   type Hideable,
@@ -22,6 +22,7 @@ import { mergeTopics, unmergeTopic } from './merge-topics.ts'
 import { moveTopic } from './move-topic.ts'
 import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participants-in-undo-data.ts'
 import { returnTopic, takeBackStart } from './return-topic.ts'
+import { startOver } from './start-over.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import {
@@ -64,6 +65,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
         board.phase,
       )
     }
+    case 'started-over':
+      return startOver(board)
     case 'clock-started':
       return { ...board, clock: event.clock }
     case 'clock-stopped':
@@ -311,10 +314,6 @@ function resetDoneVotingAndTopicOrder(board: Board, before: Board['phase']): Boa
 
 function withoutManualOrder(topics: Board['topics']): Board['topics'] {
   return mapValues(topics, (row) => (row.rank === null ? row : { ...row, rank: null }))
-}
-
-function mapValues<V>(rows: ReadonlyMap<Id, V>, change: (row: V) => V): ReadonlyMap<Id, V> {
-  return new Map([...rows].map(([id, row]) => [id, change(row)]))
 }
 
 function withWritingBrowser(board: Board, event: Extract<BoardEvent, { type: 'written-in' }>): Board {

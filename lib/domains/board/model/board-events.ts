@@ -55,6 +55,7 @@ type PlainEvent =
   | { type: 'clock-stopped' }
   /** `lot` is the new seed for breaking ties, and `byVotes` discards the manual order. Older logs lack both fields. */
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
+  | { type: 'started-over' }
   | { type: 'tables-set'; count: number }
   | { type: 'table-named'; number: number; name: string }
   | { type: 'sat'; participantId: Id; table: number }

@@ -57,3 +57,7 @@ export function withFields<V extends object>(map: ReadonlyMap<Id, V>, id: Id, fi
   const row = map.get(id)
   return row ? withEntry(map, id, { ...row, ...fields }) : map
 }
+
+export function mapValues<K, V>(rows: ReadonlyMap<K, V>, change: (row: V) => V): ReadonlyMap<K, V> {
+  return new Map([...rows].map(([key, row]) => [key, change(row)]))
+}

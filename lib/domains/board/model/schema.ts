@@ -107,6 +107,11 @@ const keepUntouched = z
   .describe(
     'Doesn’t finish a topic that first started under a minute ago, and has no note or thumb vote. Going back to collecting or voting returns it to the list. Otherwise it is parked, but only if another topic has a note or ran two minutes.',
   )
+const parkTopicIds = z
+  .array(id)
+  .max(MAX_TABLES, { error: tLater('Choose at most {max} topics.', { max: MAX_TABLES }) })
+  .exactOptional()
+  .describe('Parks these topics instead of finishing them. Topics that the command doesn’t end are ignored.')
 const leftoverCommand = <T extends string>(type: T) =>
   z.strictObject({
     id,
@@ -195,8 +200,12 @@ export const boardCommand = z.discriminatedUnion(
           'The running topic to finish when going back to collecting or voting. Without it, or in a split room, that gets `topic-in-progress` while a topic runs, unless `keepUntouched` returns every running topic.',
         ),
       keepUntouched,
+      parkTopicIds,
     }),
     plainCommand('reopen'),
+    plainCommand('start-over').describe(
+      'Ends a rehearsal: topics wait again, and notes, ratings and times are deleted. It has no `undo`. It is refused once Join has opened, and while the notes are published.',
+    ),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema(tField('The time'), 10) }),
     z.strictObject({ id, type: z.literal('stop-clock'), clockId: expectedId }),
     z.strictObject({ id, type: z.literal('change-settings'), settings: boardRuleChanges }),
@@ -237,7 +246,7 @@ export const boardCommand = z.discriminatedUnion(
     timeboxCommand('end-timebox'),
     timeboxCommand('continue-topic'),
     timeboxCommand('finish-topic')
-      .extend({ keepUntouched })
+      .extend({ keepUntouched, parkTopicIds })
       .describe('Starts no other topic. Neither does the outcome of a thumb vote.'),
     z
       .strictObject({
@@ -247,6 +256,7 @@ export const boardCommand = z.discriminatedUnion(
           'The topic to start at the same table. If it is hidden or no longer open, the running topic is only finished, and the entry in `acts` has the `kind` `finish-topic`.',
         ),
         keepUntouched,
+        parkTopicIds,
       })
       .describe(
         'Finishes the topic of `timeboxId` and starts `topicId`, as one entry in `acts` with one `undo`. It is refused once that timebox is gone, so two senders never skip a topic.',

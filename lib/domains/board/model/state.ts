@@ -184,6 +184,8 @@ export type Meeting = {
   timeZone: string
   /** The meeting's notes are published. */
   hasNotes?: boolean
+  /** The event isn't published yet, so only organizers can open the board. */
+  isDraft?: boolean
   mode?: 'in-person' | 'online' | 'hybrid'
 }
 

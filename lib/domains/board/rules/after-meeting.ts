@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#domains/board/model/state'
 import { dayMs } from '#lib/time/lengths'
-import { wasReturned } from './going-back.ts'
+import { hasRun } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'
@@ -71,7 +71,8 @@ export function checkAddTopicTakeaway(situation: Situation, topicId: Id, now: In
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   // Someone may have begun their takeaway before the topic went back to the list.
-  if (topic.status !== 'discussed' && !wasReturned(situation.progress(), topicId)) return 'not-discussed'
+  const wasStarted = situation.progress().topics.some((one) => one.id === topicId && hasRun(one))
+  if (topic.status !== 'discussed' && !wasStarted) return 'not-discussed'
 
   return checkNotHidden(topic) ?? checkRoomForLine(situation)
 }

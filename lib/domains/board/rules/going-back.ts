@@ -1,6 +1,7 @@
 import { type Board, type Current, findLine, type Id, type Instant } from '#domains/board/model/state'
 import { runningTopicsOf } from '#domains/board/model/tables'
 import { minuteMs } from '#lib/time/lengths'
+import { actsSinceStartOver } from './start-over.ts'
 
 // When a topic that has started doesn't count as discussed.
 
@@ -49,36 +50,42 @@ export function isUntouched(progress: Progress, topicId: Id, now: Instant): bool
   return !hasRunLonger && ![...progress.lines, ...progress.rounds].some((item) => item.topicId === topicId)
 }
 
-/** The running topics that Next topic and Closing round park. None in a quick trial, which should still get notes. */
-export function topicIdsToPark(progress: Progress, now: Instant): Id[] {
-  const isRealDiscussion =
+/** Whether a topic has a note or ran two minutes. Only then does the API's `keepUntouched` park a topic. */
+export function isRealDiscussion(progress: Progress, now: Instant): boolean {
+  return (
     progress.lines.length > 0 ||
     progress.topics.some((topic) => timeSpentOn(progress, topic, now) >= REAL_DISCUSSION_MS)
-  if (!isRealDiscussion) return []
-
-  return progress.running.map(({ topicId }) => topicId).filter((id) => isUntouched(progress, id, now))
+  )
 }
 
-/** Whether a moderator has put this topic back on the list after it was discussed. */
-export function wasReturned({ acts }: Pick<Progress, 'acts'>, topicId: Id): boolean {
-  return acts.some(({ kind, target, undone }) => kind === 'return-topic' && target === topicId && !undone)
+/** Whether a topic has had time in the discussion, even if it was parked or put back on the list since. */
+export function hasRun({ spentMs }: { spentMs: number }): boolean {
+  return spentMs > 0
+}
+
+/** Whether a topic counts as reached in the notes: it was finished, or it has run and has a visible note. */
+export function wasReached(
+  topic: { discussedOrder: number | null; spentMs: number },
+  hasVisibleNote: boolean,
+): boolean {
+  return topic.discussedOrder !== null || (hasRun(topic) && hasVisibleNote)
 }
 
 /** Whether withdrawing a topic would delete what others wrote in its discussion. */
 export function isKeptForNotes(
-  progress: Pick<Progress, 'acts' | 'lines'>,
+  { topics, lines }: Pick<Progress, 'topics' | 'lines'>,
   topicId: Id,
   authorId: Id | undefined,
 ): boolean {
   return (
-    wasReturned(progress, topicId) &&
-    progress.lines.some((line) => line.topicId === topicId && line.authorId !== authorId)
+    topics.some((topic) => topic.id === topicId && hasRun(topic)) &&
+    lines.some((line) => line.topicId === topicId && line.authorId !== authorId)
   )
 }
 
-/** Ignores starts that were taken back, by Undo or by going back to an earlier phase. */
+/** Ignores starts that were taken back, by Undo, by going back to an earlier phase, or by starting over. */
 function firstStartOf({ acts }: Progress, topicId: Id): Instant | undefined {
-  const done = acts.filter(({ undone }) => !undone)
+  const done = actsSinceStartOver(acts).filter(({ undone }) => !undone)
   const wentBack = done.findLastIndex(({ kind }) => kind === 'phase-voting' || kind === 'phase-collecting')
   const starts = done.slice(wentBack + 1).filter((entry) => entry.kind === 'start-topic' || isNextTopicEntry(entry))
   return starts.find(({ target }) => target === topicId)?.at

@@ -1,6 +1,7 @@
 import type { Board, Instant } from '#domains/board/model/state'
 import { type EventStatus, isPublishedEvent } from '#domains/events/rules-status'
 import { dayMs, hourMs } from '#lib/time/lengths'
+import { actsSinceStartOver } from './start-over.ts'
 
 /** A running board may still be in use this long after the planned end, although its event is over sooner. */
 export const LEFT_OPEN_AFTER_MS = 3 * hourMs
@@ -37,5 +38,5 @@ function hasDiscussionBegun({ phase, topics, acts }: Board): boolean {
   if (phase === 'discussing') return true
   if ([...topics.values()].some(({ discussedOrder }) => discussedOrder !== null)) return true
 
-  return [...acts.values()].some(({ kind, undone }) => kind === 'phase-discussing' && !undone)
+  return actsSinceStartOver([...acts.values()]).some(({ kind, undone }) => kind === 'phase-discussing' && !undone)
 }

@@ -23,6 +23,7 @@ import {
   checkRevokeModeratorRole,
 } from './people.ts'
 import type { Situation } from './rule-input-types.ts'
+import { hasReachedDiscussion } from './start-over.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import {
@@ -41,7 +42,7 @@ type CommandType = BoardCommand['type']
 type Access = {
   /** Who may send the command. `table` means moderators and, in a split room, also the people at that table. */
   by: 'participants' | 'table' | 'moderators'
-  /** The command is recorded in the moderator log, and can be undone. */
+  /** The command is recorded in the moderator log, where most can be undone. */
   logged?: true
   /** The command also works on a closed board. */
   closed?: true
@@ -84,6 +85,7 @@ const ACCESS = {
 
   'set-phase': { by: 'moderators', logged: true },
   reopen: { by: 'moderators', logged: true, closed: true, anytime: true },
+  'start-over': { by: 'moderators', logged: true, closed: true, anytime: true },
   'start-clock': { by: 'moderators', logged: true },
   'stop-clock': { by: 'moderators', logged: true },
   'change-settings': { by: 'moderators', logged: true },
@@ -225,6 +227,8 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'reopen':
       if (situation.me?.deputy) return 'not-for-deputies'
       return situation.stage === 'closed' ? null : 'not-closed'
+    case 'start-over':
+      return checkStartOver(situation)
     case 'start-clock':
       return situation.phase === 'collecting' || situation.phase === 'voting' ? null : 'not-choosing'
     case 'stop-clock':
@@ -366,6 +370,11 @@ function checkSetPhase(
   const progress = situation.progress()
   const returnsAll = keepUntouched && progress.running.every(({ topicId }) => isUntouched(progress, topicId, now))
   return returnsAll ? null : 'topic-in-progress'
+}
+
+function checkStartOver({ me, phase, progress }: Situation): RefusalCode | null {
+  if (me?.deputy) return 'not-for-deputies'
+  return hasReachedDiscussion(phase, progress()) ? null : 'nothing-to-start-over'
 }
 
 function checkUndo(situation: Situation, actId: Id): RefusalCode | null {

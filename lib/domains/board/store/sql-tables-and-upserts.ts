@@ -286,7 +286,7 @@ export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
 
 export async function deleteBoardRows(
   tx: Tx,
-  table: 'Line' | 'BoardAct',
+  table: 'Line' | 'Round' | 'BoardAct',
   boardId: Id,
   ids: readonly Id[],
 ): Promise<void> {

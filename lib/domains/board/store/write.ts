@@ -46,14 +46,16 @@ export async function saveBoard(
   await upsertRows(tx, participantTable, boardId, diffMaps(before.participants, after.participants).put)
   await saveTopics(tx, boardId, before, after)
   const rounds = diffMaps(before.rounds, after.rounds)
+  // Not translated: a database table.
+  await deleteBoardRows(tx, 'Round', boardId, rounds.gone)
   await upsertRows(tx, roundTable, boardId, rounds.put)
   const votes = await saveVotes(tx, boardId, before, after)
   await saveMergedVotes(tx, boardId, before, after)
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = diffMaps(before.lines, after.lines)
-  await upsertRows(tx, lineTable, boardId, lines.put)
-  // Not translated: a database table.
+  // Not translated: a database table. Deleting comes first, since a new line can have a deleted one's position.
   await deleteBoardRows(tx, 'Line', boardId, lines.gone)
+  await upsertRows(tx, lineTable, boardId, lines.put)
   const acts = diffMaps(before.acts, after.acts)
   await deleteBoardRows(tx, 'BoardAct', boardId, acts.gone)
   await upsertRows(tx, actTable, boardId, acts.put)

@@ -142,7 +142,7 @@ export function earlierTopicRefsOf(
   return [...live]
 }
 
-const mayWriteToEvent = ['set-phase', 'change-settings', 'undo', 'reopen']
+const mayWriteToEvent = ['set-phase', 'change-settings', 'undo', 'reopen', 'start-over']
 /** Saving notes can lock the board after the notes, and these do the reverse. The event's lock keeps the two apart. */
 const mayWriteToNotes = ['remove-line', 'remove-takeaway']
 

@@ -128,8 +128,7 @@ export class CommandBatch {
     if (earlierAnswer) return earlierAnswer
 
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
-    const closed =
-      bypassesChecks && isPublicEvent({ status: this.#status }) ? null : refuseIfCanceledOrDraft(this.#status, who)
+    const closed = this.#refuseForEventStatus(command, who)
     if (closed) return closed
 
     const isMember = who !== null && !who.seat
@@ -149,12 +148,19 @@ export class CommandBatch {
     const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
     const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
     const link = { seatBrowser, byRsvpLink: who?.byRsvpLink === true }
-    const actorFacts = { ...roles, ...link, standIn, started: this.#started, sources: this.#sources }
+    const actorFacts = {
+      ...roles,
+      ...link,
+      standIn,
+      started: this.#started,
+      meeting: this.#meeting,
+      sources: this.#sources,
+    }
 
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
-    // Two commands don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
-    // when it opens, and a topic submitted with an RSVP, which has no cookie.
-    const countsAsAttendance = command.type !== 'set-done' && senderKeyOf(claim) !== null
+    // These don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
+    // when it opens, `start-over`, and a topic submitted with an RSVP, which has no cookie.
+    const countsAsAttendance = !['set-done', 'start-over'].includes(command.type) && senderKeyOf(claim) !== null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
@@ -166,6 +172,12 @@ export class CommandBatch {
     const moderation = done.ok && isMember && moderator ? moderationAuditEntryOf(command, before, me?.id ?? null) : null
     if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
+  }
+
+  /** Moderators can still hide texts and the like on the board of a canceled event, but not delete its notes. */
+  #refuseForEventStatus({ type }: BoardCommand, who: Identity | null): Result<never> | null {
+    const isExempt = who?.moderator && isAllowedAnytime(type) && type !== 'start-over'
+    return isExempt && isPublicEvent({ status: this.#status }) ? null : refuseIfCanceledOrDraft(this.#status, who)
   }
 
   #refuseIfUnapprovedOrAbsent(command: BoardCommand, who: Identity | null, me?: Participant): Result<never> | null {

@@ -26,6 +26,7 @@ import { type BoardRequest, earlierTopicRefsOf, needsEventLock, requestIdOf } fr
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { lookupIdsOf, namedIdentityOf } from './identity-of-claim.ts'
 import { participantsConnectedLocally } from './presence-tracker.ts'
+import { clearRehearsalNotes } from './rehearsal-notes.ts'
 
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 
@@ -124,6 +125,7 @@ async function saveCommandBatch(
 
   await saveBoard(tx, boardId, before, board, entries)
   await saveTakenBackTexts(tx, boardId, before, entries)
+  if (entries.some(({ type }) => type === 'start-over')) await clearRehearsalNotes(tx, boardId)
 
   for (const { personId, act, what } of auditEntries)
     await recordAuditEntry(

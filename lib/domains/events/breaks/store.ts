@@ -1,10 +1,11 @@
 import { peopleMet } from '#domains/events/attendance/store'
 import { type BreakColumns, noBreak } from '#domains/events/recurrence/rules-break'
+import { hasNotesOrDraftSql } from '#domains/events/store-has-notes-sql'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma, type Series } from '#lib/db/generated/client'
 
 /** SQL: whether anything shows that event `e` took place. A draft of notes counts, so that in doubt no one is asked. */
-const tookPlace = Prisma.sql`(${peopleMet} OR EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id"))`
+const tookPlace = Prisma.sql`(${peopleMet} OR ${hasNotesOrDraftSql})`
 
 /** SQL: the published events `e` of series `s` that are over. */
 const pastDates = Prisma.sql`"Event" e WHERE e."seriesId" = s."id" AND event_is_published(e) AND e."overAt" <= clock_timestamp()`

@@ -1,4 +1,5 @@
 import { inviteesSql } from '#domains/events/invitations/store-invitees'
+import { hasNotesOrDraftSql } from '#domains/events/store-has-notes-sql'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Dependency, InviteeWithoutRsvp } from './rules-input-types.ts'
@@ -48,7 +49,7 @@ export async function readDependentRecordKinds(
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND ${hasInvitations} THEN 'invitations' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Topic" t WHERE t."boardId" = e."id")
-        OR EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id") THEN 'writing' END,
+        OR ${hasNotesOrDraftSql} THEN 'writing' END,
       CASE WHEN ${hasEmailedGuestsOrRoles}
         OR EXISTS (SELECT 1 FROM "GuestMessage" g WHERE g."eventId" = e."id")
         OR EXISTS (SELECT 1 FROM "Offer" f WHERE f."eventId" = e."id")

@@ -93,6 +93,12 @@ export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
 
+/** After a rehearsal: cancels the scheduled thank-you, and lets those who got its notes on request get the real ones. */
+export async function resetNotesEmails(tx: Tx, eventId: string): Promise<void> {
+  await tx.$executeRaw`SELECT FROM graphile_worker.remove_job(${`thanks:${eventId}`})`
+  await tx.notesRequest.updateMany({ where: { eventId }, data: { sentAt: null } })
+}
+
 export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
   const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`

@@ -1,4 +1,5 @@
 import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { hasNotesOrDraftSql } from '#domains/events/store-has-notes-sql'
 import type { Tx } from '#lib/db/client'
 import { notify } from '#lib/realtime/notify-and-listen'
 import type { DatePrivacy, PrivacyChange } from './rules-privacy.ts'
@@ -25,7 +26,7 @@ export async function listLaterDateIds(tx: Tx, seriesId: string, now: Date): Pro
     SELECT e."id" FROM "Event" e
      WHERE e."seriesId" = ${seriesId}::uuid AND e."seriesDate" IS NOT NULL
        AND (e."startsAt" > ${now}
-            OR NOT (event_is_published(e) OR EXISTS (SELECT FROM "Notes" WHERE "eventId" = e."id")))`
+            OR NOT (event_is_published(e) OR ${hasNotesOrDraftSql}))`
   return dates.map(({ id }) => id)
 }
 

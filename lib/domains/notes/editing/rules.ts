@@ -44,7 +44,7 @@ export function buildWithdrawnLineFilters(
   // differently, and a topic's lines must not count as withdrawn just because its status has changed.
   const now = [1, null].map((discussedOrder) =>
     buildNotesDraftMarkdown(
-      topics.map((topic) => ({ ...topic, discussedOrder })),
+      topics.map((topic) => ({ ...topic, discussedOrder, spentMs: 0 })),
       { longest: Number.POSITIVE_INFINITY, links: true },
       closing,
     ),

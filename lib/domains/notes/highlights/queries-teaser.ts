@@ -18,7 +18,7 @@ import { getPreviousEventHighlights, type Highlights } from './queries.ts'
  */
 export const readTopicTeaser: TopicTeaser = async ({ id }) => {
   const [board, leftOver, published, lastTime] = await Promise.all([
-    getPublicTopicsOfEvent(visitor, id),
+    getPublicTopicsOfEvent(visitor, id, { keepsRehearsed: true }),
     readTopicsToCarryOver(db(), id, { from: 'last' }),
     readPublishedTitles(id),
     getPreviousEventHighlights(id),

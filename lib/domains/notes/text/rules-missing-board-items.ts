@@ -1,4 +1,11 @@
-import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, type DraftTopic, lineMarkdown } from './rules.ts'
+import {
+  type BoardNotes,
+  buildNotesDraftMarkdown,
+  type DraftLine,
+  type DraftTopic,
+  lineMarkdown,
+  splitByReached,
+} from './rules.ts'
 import { draftHeadingOf, type HeadingKind, isBoardFactsLine, kindOfLabel, writtenHeadingsOf } from './rules-headings.ts'
 import { normalizeForMatching } from './rules-text-matching.ts'
 
@@ -40,11 +47,10 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
     const topic = { ...rest, lines: [] }
     return [null, ...lines].map((line) => ({ topic, line }))
   }
-  const discussed = topics.filter(({ discussedOrder }) => discussedOrder !== null)
-  const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
+  const { reached, left } = splitByReached(topics)
   const has = makeItemInNotesTest(markdown)
   return [
-    ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(itemsOf),
+    ...reached.flatMap(itemsOf),
     ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
     ...left.toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0)).flatMap(itemsOf),
   ].filter((missingItem) => !has(missingItem))

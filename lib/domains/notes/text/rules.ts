@@ -1,3 +1,4 @@
+import { wasReached } from '#domains/board/rules/going-back'
 import type { EventStatus } from '#domains/events/rules-status'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
@@ -17,7 +18,7 @@ export type DraftLine = {
 }
 
 /**
- * A topic for the draft. `votes` is null if votes are secret, and `discussedOrder` is null if it was not discussed.
+ * A topic for the draft. `votes` is null if votes are secret, and `discussedOrder` is null if it was not finished.
  * `merged` has the titles of topics merged into it. `questions` has the details of all these topics, as Markdown.
  */
 export type DraftTopic = {
@@ -189,6 +190,20 @@ export type DraftStyle = { longest: number; links: boolean; left?: string; zeroV
 export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
 
 /**
+ * The topics that get a heading, in order, and those that were not reached. A parked or returned topic with a heading
+ * follows the finished ones. It gets a `discussedOrder`, so that it keeps its heading when it is added without its notes.
+ */
+export function splitByReached(topics: readonly DraftTopic[]): { reached: DraftTopic[]; left: DraftTopic[] } {
+  const isReached = (topic: DraftTopic) => wasReached(topic, topic.lines.length > 0)
+  const reached = topics
+    .filter(isReached)
+    .map((topic) => ({ ...topic, discussedOrder: topic.discussedOrder ?? Number.MAX_SAFE_INTEGER }))
+    .toSorted((a, b) => a.discussedOrder - b.discussedOrder)
+
+  return { reached, left: topics.filter((topic) => !isReached(topic)) }
+}
+
+/**
  * Builds the draft notes as Markdown: first the discussed topics with their votes, time, details and items, then the
  * closing round, then the undiscussed topics by votes. Returns an empty string if there is no content.
  * @param topics - in the order in which they were proposed
@@ -200,9 +215,7 @@ export function buildNotesDraftMarkdown(
   closing: readonly string[] = [],
 ): string {
   const shown = style.zeroVotes ? topics : topics.map((topic) => ({ ...topic, votes: topic.votes || null }))
-  const taken = shown.filter((topic) => topic.discussedOrder !== null)
-  const inOrder = taken.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
-  const left = shown.filter((topic) => topic.discussedOrder === null)
+  const { reached, left } = splitByReached(shown)
   const write = (asText: Escaper) => {
     const escapeText = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
@@ -211,10 +224,10 @@ export function buildNotesDraftMarkdown(
       ...undiscussedTopicBlocks(rest, escapeText, style.left ?? draftHeadingOf('notReached')),
     ]
     // Shorten a long draft by dropping the details of undiscussed topics, then all details, and only then notes.
-    const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
+    const withQuestions = [blocksOf(reached, left), blocksOf(reached, withoutQuestions(left))]
     const blocks =
       withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
-      truncateBlocks(blocksOf(withoutQuestions(inOrder), withoutQuestions(left)), style.longest)
+      truncateBlocks(blocksOf(withoutQuestions(reached), withoutQuestions(left)), style.longest)
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)

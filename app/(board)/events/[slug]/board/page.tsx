@@ -13,6 +13,7 @@ import { getEvent, getMeetingUrl } from '#domains/events/pages/queries'
 import { getCallAlternative } from '#domains/events/rsvp/join-option'
 import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
+import { isPublicEvent } from '#domains/events/rules-status'
 import { seatOfferLabel } from '#domains/events/seats-and-waitlist/view'
 import { getActionsForBoard } from '#domains/notes/action-items/action-items'
 import { isNoteTaker } from '#domains/notes/queries-edit-permission'
@@ -100,7 +101,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   ])
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   const { slug, title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode } = event
-  const meeting = { title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode }
+  const meeting = { title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode, isDraft: !isPublicEvent(event) }
   return (
     <Board
       first={{ boardId: event.id, now, present, inRoom, here, viewer, view, me, meeting }}

@@ -147,7 +147,7 @@ it('shows progress on the pressed button only, not on others at the same place',
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: boardPlace }
   expect(busy('mo', talking, [RaisedHandsSheet, hands], call)).toEqual(['Call on Bo'])
   const next = {
-    command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps', keepUntouched: true },
+    command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps' },
     place: boardPlace,
   }
   expect(busy('mo', talking, [Bar, { of: DiscussionBar }], next)).toEqual(['Next topic'])

@@ -51,7 +51,8 @@ const raised = act(discussingTea(), mo, { type: 'raise-hand', participantId: 'mo
 it.each<[BoardAction, object, Board]>([
   ['start-or-pause', { type: 'start-topic', topicId: 'naps' }, act(paused, mo, { type: 'finish-topic' })],
   ['start-or-pause', { type: 'resume-timebox', timeboxId: 'box' }, paused],
-  ['next-topic', { type: 'finish-topic', timeboxId: 'box', keepUntouched: true }, lastTopic],
+  ['next-topic', { type: 'finish-topic', timeboxId: 'box' }, lastTopic],
+  ['skip', { type: 'finish-topic', timeboxId: 'box', parkTopicIds: ['tea'] }, lastTopic],
   ['hand', { type: 'lower-hand', participantId: 'mo' }, raised],
   ['next-speaker', { type: 'call-on', participantId: null }, act(raised, mo, { type: 'call-on', participantId: 'mo' })],
   ['done', { done: false }, act(inPhase('voting'), mo, { type: 'set-done', done: true })],

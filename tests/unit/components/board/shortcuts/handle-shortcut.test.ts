@@ -103,7 +103,7 @@ const results: Record<string, [Board, object]> = {
   e: [talking, { type: 'end-timebox' }],
   c: [counted, { type: 'continue-topic' }],
   x: [counted, { type: 'hold-outcome' }],
-  n: [talking, { type: 'next-topic', topicId: 'naps', keepUntouched: true }],
+  n: [talking, { type: 'next-topic', topicId: 'naps' }],
   a: [talking, { type: 'park-topic', topicId: 'tea' }],
   f: [talking, { type: 'call-on', participantId: 'bo' }],
   z: [talking, { type: 'undo' }],

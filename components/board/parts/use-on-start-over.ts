@@ -1,0 +1,15 @@
+'use client'
+
+import { useEffect, useRef } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+
+/** Calls `react` when a moderator starts the board over while this page is open. */
+export function useOnStartOver(react: () => void): void {
+  const latestId = useBoard(({ view }) => view.acts.findLast(({ kind }) => kind === 'start-over')?.id)
+  const knownId = useRef(latestId)
+
+  useEffect(() => {
+    if (latestId && latestId !== knownId.current) react()
+    knownId.current = latestId
+  })
+}

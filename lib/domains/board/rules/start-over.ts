@@ -1,0 +1,25 @@
+import type { RefusalCode } from '#domains/board/model/refusals'
+import { type Instant, type Phase, votingHasEnded } from '#domains/board/model/state'
+import { type MeetingTimes, meetingHasOpened } from './meeting-time.ts'
+
+// When a board that was tried before its event can start over.
+
+/** The moderator log keeps a rehearsal's entries, but no rule may go by them. */
+export function actsSinceStartOver<Act extends { kind: string }>(acts: readonly Act[]): Act[] {
+  return acts.slice(acts.findLastIndex(({ kind }) => kind === 'start-over') + 1)
+}
+
+type History = { topics: readonly { spentMs: number }[]; acts: readonly { kind: string }[] }
+
+/** Whether a board was in the discussion or closed, even if it has gone back since. An imported board has no log. */
+export function hasReachedDiscussion(phase: Phase, { topics, acts }: History): boolean {
+  if (votingHasEnded(phase) || topics.some(({ spentMs }) => spentMs > 0)) return true
+
+  return actsSinceStartOver(acts).some(({ kind }) => kind === 'phase-discussing' || kind === 'phase-closed')
+}
+
+/** Why the board's event doesn't allow starting over now, or null. */
+export function checkEventAllowsStartOver(meeting: MeetingTimes | undefined, now: Instant): RefusalCode | null {
+  if (!meeting || meetingHasOpened(meeting, now)) return 'too-late-to-start-over'
+  return meeting.hasNotes ? 'notes-published' : null
+}
