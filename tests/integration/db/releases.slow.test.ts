@@ -17,6 +17,7 @@ import { editSeries, restoreSeriesDate } from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody } from '#domains/events/series/schema'
 import { importFile } from '#domains/import/run/commands'
+import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
 import { getActionsForBoard } from '#domains/notes/action-items/action-items'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
@@ -62,7 +63,7 @@ async function open(release: string) {
 }
 
 // old-backup.test.ts has this test for 0.1.0.
-const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0']
+const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0']
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
@@ -695,4 +696,80 @@ it('recognizes a site’s backup by the path that 0.10.0 gave it in a bucket', (
 
   expect(copy?.madeAt).toEqual(new Date('2027-01-02T11:25:12.314Z'))
   expect(isNamedForSecret(copy?.folder ?? '', site.secret)).toBe(true)
+})
+
+describe.each([
+  ['backup', () => open('0.11.0')],
+  ['export', () => importExport('0.11.0')],
+])('the %s of 0.11.0', (_, load) => {
+  it('keeps the end of a reopened meeting, and finds a decision that has a hidden title in it', async () => {
+    const { organizer } = await load()
+    await expectRecordsOf('0.11.0', 27, organizer)
+
+    const { slug, overAt } = await eventCalled('Closed twice')
+    expect(overAt).toEqual(new Date('2026-12-29T19:30:00.003Z'))
+    expect((await getEvent(visitor, slug))?.came).toBe(3)
+    expect(valued(await searchSite(visitor, 'descale')).results).toMatchObject([
+      { kind: 'topic', title: 'Kettle care' },
+    ])
+  })
+
+  it('keeps the topics, notes and draft of a board that was rehearsed before its day', async () => {
+    await load()
+    const { id, overAt } = await eventCalled('Dry run')
+
+    expect(overAt).toEqual(new Date('2099-01-15T19:00Z'))
+    expect(await db().board.findUnique({ where: { id } })).toMatchObject({ stage: 'closed' })
+    expect(
+      await db().topic.findMany({ where: { boardId: id }, include: { lines: true }, orderBy: { title: 'asc' } }),
+    ).toMatchObject([
+      { title: 'Cup warmers', status: 'discussed', lines: [] },
+      { title: 'Grind size', status: 'discussed', lines: [{ kind: 'decision', text: 'Grind finer' }] },
+      { title: 'Milk foam', status: 'parked', lines: [{ kind: 'note', text: 'Ask a barista' }] },
+      { title: 'Tea too', status: 'open', lines: [] },
+      { title: 'Water hardness', status: 'open', lines: [{ kind: 'note', text: 'Filters help' }] },
+    ])
+    expect(await db().notes.findUnique({ where: { eventId: id } })).toMatchObject({
+      status: 'draft',
+      markdown: expect.stringContaining('## Not reached\n\n- Water hardness (1 vote)\n  - Filters help\n'),
+    })
+  })
+})
+
+it('keeps in the moderator log that 0.11.0 skipped a topic and put one back', async () => {
+  const { organizer } = await open('0.11.0')
+
+  const { acts } = valued(await getBoard(claimOf(organizer), (await eventCalled('Dry run')).id))
+
+  expect(acts?.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['skip-topic', 'return-topic']))
+})
+
+it('keeps since when a guest of 0.11.0 has had their seat', async () => {
+  await open('0.11.0')
+
+  expect(await db().rsvp.findMany({ where: { event: { title: 'Seat came free' }, status: 'going' } })).toMatchObject([
+    { statusSince: new Date('2026-12-26T12:00:00.159Z') },
+  ])
+})
+
+it('sends the invitations that 0.11.0 held for the daily limit, but not the stopped message', async () => {
+  const { organizer } = await open('0.11.0')
+  expect(await getDailyLimit(organizer)).toMatchObject({ answer: 8, held: 18 })
+
+  valued(await setEmailsPerDay(organizer, 'no-limit'))
+  await runDueJobs(beforeEvents)
+
+  expect(await getDailyLimit(organizer)).toMatchObject({ held: 0 })
+  expect(await mailbox('sue@example.org')).toMatchObject([{ subject: expect.stringMatching(/invited.*Slow post/i) }])
+  expect(await mailbox('idris.bello@example.org')).toEqual([])
+})
+
+it('tells the organizers of the restore that 0.11.0 recorded', async () => {
+  await open('0.11.0')
+
+  await runDueJobs(beforeEvents)
+
+  expect(await mailbox('olga@example.org')).toMatchObject([
+    { subject: expect.stringMatching(/^Restored from a backup/) },
+  ])
 })
