@@ -1,7 +1,7 @@
 import { inject, onTestFinished } from 'vitest'
 import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { installClock } from '#tests/season/clock'
-import { planQueriesOnce } from '#tests/season/plans-once'
+import { planQueriesOnce } from '#tests/season/prepared-queries'
 
 /** Gives the running test a database of its own, with the clock that a season moves. */
 export async function openSeasonDatabase(): Promise<void> {

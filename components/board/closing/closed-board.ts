@@ -1,11 +1,9 @@
 import type { BoardState } from '#components/board/live/store.ts'
 import { isModerator } from '#components/board/seat/people.ts'
-import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
-import type { Id, Instant, Meeting } from '#domains/board/model/state'
-import { wasReached } from '#domains/board/rules/going-back'
+import type { Instant, Meeting } from '#domains/board/model/state'
 import { meetingHasOpened } from '#domains/board/rules/meeting-time'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { isClosingRoundOpen } from '#domains/board/view/takeaways'
-import type { TopicView } from '#domains/board/view/view'
 
 /** Whether the viewer took part in the meeting, as the server has decided, and was not removed. */
 function tookPart({ me }: BoardState): boolean {
@@ -23,19 +21,11 @@ export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {
 
 /** Whether people discussed a topic and closed the board once Join had opened, which may be before the start. */
 export function wasClosedInMeeting({ view }: Pick<BoardState, 'view'>, meeting: Meeting): boolean {
-  return view.closedAt !== null && meetingHasOpened(meeting, view.closedAt) && hasDiscussedTopic({ view })
+  return view.closedAt !== null && meetingHasOpened(meeting, view.closedAt) && reachedTopicsOf(view).length > 0
 }
 
 export function wasClosedBeforeEvent({ view, meeting }: BoardState): boolean {
   if (!meeting || view.closedAt === null) return false
 
   return view.closedAt < Date.parse(meeting.startsAt) && !wasClosedInMeeting({ view }, meeting)
-}
-
-/** The topics that get a heading in the notes, as far as the viewer can tell. Finished ones come first. */
-export function reachedTopicsOf({ view, index }: BoardState): TopicView[] {
-  const hasVisibleNote = (id: Id) => index.linesOf.get(id)?.some(({ hidden }) => !hidden) ?? false
-  return view.topics
-    .filter((topic) => wasReached(topic, hasVisibleNote(topic.id)))
-    .toSorted((a, b) => Number(a.status !== 'discussed') - Number(b.status !== 'discussed'))
 }

@@ -11,10 +11,10 @@ import { t } from '#lib/translation/t'
 
 /** On a board that was closed before its event. If a discussion `wasHeld`, the page's main button leads to its notes. */
 export function ClosedEarlyNotice({ wasHeld }: { wasHeld: boolean }): ReactNode {
-  const reopens = useBoard(mayReopen)
-  const startsOver = useMayStartOver()
+  const offersReopen = useBoard(mayReopen)
+  const offersStartOver = useMayStartOver()
   const openDialog = useDialog()
-  if (!reopens)
+  if (!offersReopen)
     return (
       <p className="board-notice col-span-full">
         {t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}
@@ -28,7 +28,7 @@ export function ClosedEarlyNotice({ wasHeld }: { wasHeld: boolean }): ReactNode 
         <CommandButton variant={wasHeld ? 'secondary' : 'primary'} size="small" command={{ type: 'reopen' }}>
           {t('Reopen the board')}
         </CommandButton>
-        {startsOver ? (
+        {offersStartOver ? (
           <Button variant="secondary" size="small" onClick={() => openDialog({ kind: 'start-over' })}>
             {t('Start over…')}
           </Button>

@@ -7,17 +7,17 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
-import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
 import { useTypedIds } from '#components/board/takeaway/answers-context.tsx'
 import { useTopicIds } from '#components/board/topics/list.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
-import { reachedTopicsOf, wasClosedInMeeting } from './closed-board.ts'
+import { wasClosedInMeeting } from './closed-board.ts'
 import { ClosedEarlyNotice } from './closed-early-notice.tsx'
 import { ClosingRound } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
@@ -31,7 +31,7 @@ function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
   const event = useBoardEvent()
   const { practice } = useBoardLive()
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
-  const hasDiscussed = useBoard(hasDiscussedTopic)
+  const hasDiscussed = useBoard(({ view }) => reachedTopicsOf(view).length > 0)
   const closedInMeeting = useBoard((state) => wasClosedInMeeting(state, event))
 
   const isEarly = !practice && !hasStarted && !closedInMeeting
@@ -69,7 +69,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
 function AllTopicsAndNotes(): ReactNode {
   const hasTopics = useBoard(({ view }) => view.topics.length > 0)
   const ids = [...useTopicIds('discussed'), ...useTopicIds('open'), ...useTopicIds('parked')]
-  const reachedIds = useBoard(reachedTopicsOf, haveSameItems).map(({ id }) => id)
+  const reachedIds = useBoard(({ view }) => reachedTopicsOf(view), haveSameItems).map(({ id }) => id)
   if (!hasTopics) return null
 
   return (

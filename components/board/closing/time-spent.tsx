@@ -5,15 +5,15 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { colorSeedOf, paleColorStyle } from '#components/ui/pale-color.ts'
 import { elapsedMinutesOf, topicMinutesText } from '#components/ui/topic-minutes.ts'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { TopicView } from '#domains/board/view/view'
 import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
-import { reachedTopicsOf } from './closed-board.ts'
 
 /** The discussed topics with their minutes, as a bar and a list. */
 export function TimeSpent(): ReactNode {
-  const topics = useBoard(reachedTopicsOf, haveSameItems)
+  const topics = useBoard(({ view }) => reachedTopicsOf(view), haveSameItems)
   const people = useBoard(({ view }) => view.counts.people + view.paperVoters)
 
   const parts = topics.map(({ spentMs: ms, table }) => ({ ms, table }))

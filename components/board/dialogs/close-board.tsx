@@ -42,7 +42,7 @@ export function CloseBoardConfirmation({ close }: { close: () => void }): ReactN
       variant="primary"
       close={close}
     >
-      {hasStarted ? null : <p>{t('This event hasn’t started yet, so it stays upcoming.')}</p>}
+      {hasStarted ? null : <p>{t('This event hasn’t started yet. It stays upcoming, but no one can add topics.')}</p>}
       {tableWarnings ? <p>{tableWarnings}</p> : null}
       {untouched.map(({ id, title }) => (
         <Checkbox

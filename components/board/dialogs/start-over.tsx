@@ -17,12 +17,13 @@ export function StartOverConfirmation({ close }: { close: () => void }): ReactNo
 
   return (
     <Confirmation
-      text={t(
-        'Topics go back on the list with their votes. Times, tables and ratings are cleared, and a saved draft’s text moves to Versions.',
-      )}
+      text={t('All topics wait again, and votes stay. Takeaways, ratings, times and tables go.')}
       choices={[{ yes: t('Start over'), command: { type: 'start-over' } }]}
       close={close}
     >
+      <p>
+        {t('The draft of the notes goes too, with its photos. Text that you saved stays under Versions in the editor.')}
+      </p>
       <p className="font-semibold">
         {deletedNotes} {t('This can’t be undone.')}
       </p>

@@ -3,13 +3,13 @@
 import { useEffect, useRef } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 
-/** Calls `react` when a moderator starts the board over while this page is open. */
-export function useOnStartOver(react: () => void): void {
+/** Calls `onStartOver` when a moderator starts the board over while this page is open. */
+export function useOnStartOver(onStartOver: () => void): void {
   const latestId = useBoard(({ view }) => view.acts.findLast(({ kind }) => kind === 'start-over')?.id)
   const knownId = useRef(latestId)
 
   useEffect(() => {
-    if (latestId && latestId !== knownId.current) react()
+    if (latestId && latestId !== knownId.current) onStartOver()
     knownId.current = latestId
   })
 }

@@ -11,6 +11,7 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-event
 import { useCurrentMinute } from '#components/board/stage/use-server-time.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { NextEventName } from '#domains/events/feedback/view-next-event'
 import { directionOf } from '#lib/text/unicode'
@@ -64,9 +65,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
   const online = useIsOnline()
   const now = useCurrentMinute()
   const wasHeld = useBoard(
-    ({ view }) =>
-      !view.cancelled &&
-      (now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed')),
+    ({ view }) => !view.cancelled && (now >= Date.parse(event.startsAt) || reachedTopicsOf(view).length > 0),
   )
   // If the event was canceled, or its board was closed beforehand, there is nothing to join, and no notes to send.
   const howToJoin = address && (wasHeld || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null

@@ -9,6 +9,7 @@ import { topicsLeftToDiscussOf } from '#components/board/topics/topics-left-to-d
 import { colorSeedOf } from '#components/ui/pale-color.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { Current, Id, Instant } from '#domains/board/model/state'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import type { BoardView, LineView, TopicView } from '#domains/board/view/view'
 import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
@@ -51,10 +52,13 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
 }
 
 /** The discussed topics in the order of discussion. With `table`, only that table's and those from before the split. */
-export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicView[] {
-  return topics
-    .filter((topic) => topic.status === 'discussed' && !topic.hidden && (!table || (topic.table ?? table) === table))
-    .toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
+export function discussedTopicsOf(view: BoardView, table?: number): TopicView[] {
+  return (
+    reachedTopicsOf(view)
+      // Until the board closes, an unfinished topic may still get its turn.
+      .filter(({ status }) => status === 'discussed' || view.phase === 'closed')
+      .filter((topic) => !topic.hidden && (!table || (topic.table ?? table) === table))
+  )
 }
 
 type DiscussedProps = {

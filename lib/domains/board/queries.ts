@@ -136,12 +136,12 @@ export type OpenTopics = {
 /**
  * The topics in the public view of an event's board, without those that are hidden or that their author deleted on
  * leaving. Most votes first, if votes may be seen. Null if there is no board yet.
- * @param keepsRehearsed - before the event, also lists topics that aren't waiting, as the API and emails do
+ * @param inAnyStatus - before the event, also lists topics that aren't waiting, as the API and emails do
  */
 export async function getPublicTopicsOfEvent(
   actor: Actor,
   eventId: Id,
-  { keepsRehearsed = false } = {},
+  { inAnyStatus = false } = {},
 ): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
   if (!found || !maySeeEvent(actor, found)) return null
@@ -150,7 +150,7 @@ export async function getPublicTopicsOfEvent(
   const ballot = me && board.ballots.get(me.id)
   const { stage, proposing, voting, topics } = viewBoard(board, 'public', status === 'cancelled')
   const isHeld = occasionOf(board, meeting, now) === 'meeting' && (meeting.hasTime || stage === 'running')
-  const listsAll = keepsRehearsed || meetingHasOpened(meeting, now)
+  const listsAll = inAnyStatus || meetingHasOpened(meeting, now)
   const listed = topics.filter((topic) => listsAll || topic.status === 'open')
   return {
     stage,

@@ -167,7 +167,7 @@ test('24 people split into three tables, and each runs its own', async ({
   }
   await choosePhase(page, 'Closing round…')
   await expect(page.getByRole('dialog')).toContainText(/Table 2 is still discussing “.Retry storms.”\./)
-  await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet, so it stays upcoming')
+  await expect(page.getByRole('dialog')).toContainText('This event hasn’t started yet. It stays upcoming')
   await button(page, 'Start closing round').click()
   const takeaways = gus.getByRole('region', { name: 'From the discussion' })
   await expect(takeaways.getByText('Table 2 would start small.')).toBeVisible()

@@ -101,7 +101,7 @@ it('is refused for a canceled event, and once Join has opened', async () => {
   expect(codeOf(await attempt(startOver))).toBe('too-late-to-start-over')
 })
 
-it('lists only waiting topics on pages before the event, and all of them in the API', async () => {
+it('lists only waiting topics on pages before the event, and all of them in invitations', async () => {
   const { id } = await aRehearsal()
   const onPages = async () => (await getPublicTopicsOfEvent(visitor, id))?.topics.map(({ title }) => title).sort()
 

@@ -175,7 +175,7 @@ export function endTopics(
   at: Instant,
 ): BoardEvent[] {
   const kept = running.flatMap(({ topicId }) => {
-    const type = keepingEventTypeOf(board, topicId, options, at)
+    const type = eventInsteadOfFinishing(board, topicId, options, at)
     return type ? { type, topicId, at } : []
   })
   const finished = running.filter(({ topicId }) => !kept.some((event) => event.topicId === topicId))
@@ -184,7 +184,7 @@ export function endTopics(
 }
 
 /** Null if the topic is to be finished. */
-function keepingEventTypeOf(
+function eventInsteadOfFinishing(
   board: Board,
   topicId: Id,
   { keepUntouched, parkTopicIds, phase }: EndingOptions,

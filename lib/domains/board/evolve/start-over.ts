@@ -3,7 +3,10 @@ import { type Board, newBoard, type Participant, type Topic } from '#domains/boa
 import { writtenKeys } from '#domains/board/rules/seat'
 import { returnTopic } from './return-topic.ts'
 
-/** The board after a rehearsal: a new one that has its settings, people, topics, votes and log. */
+/**
+ * The board after a rehearsal: a new one that has its settings, people, topics, votes and log. As on any board before its
+ * event, the counts of votes are public, and no order set by hand overrides them.
+ */
 export function startOver(board: Board): Board {
   const { version, settings, lastAt, locked, codeNumber, paperVoters, merged } = board
   const { topics, ballots } = returnDiscussedTopics(board)

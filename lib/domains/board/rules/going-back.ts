@@ -71,6 +71,11 @@ export function wasReached(
   return topic.discussedOrder !== null || (hasRun(topic) && hasVisibleNote)
 }
 
+/** Finished topics come first, in the order of discussion. */
+export function placeInNotesOf({ discussedOrder }: { discussedOrder: number | null }): number {
+  return discussedOrder ?? Number.MAX_SAFE_INTEGER
+}
+
 /** Whether withdrawing a topic would delete what others wrote in its discussion. */
 export function isKeptForNotes(
   { topics, lines }: Pick<Progress, 'topics' | 'lines'>,

@@ -18,7 +18,7 @@ export function hasReachedDiscussion(phase: Phase, { topics, acts }: History): b
   return actsSinceStartOver(acts).some(({ kind }) => kind === 'phase-discussing' || kind === 'phase-closed')
 }
 
-/** Why the board's event doesn't allow starting over now, or null. */
+/** Why the board's event doesn't allow starting over now, or null. Without its times, Join may have opened. */
 export function checkEventAllowsStartOver(meeting: MeetingTimes | undefined, now: Instant): RefusalCode | null {
   if (!meeting || meetingHasOpened(meeting, now)) return 'too-late-to-start-over'
   return meeting.hasNotes ? 'notes-published' : null

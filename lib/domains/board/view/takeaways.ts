@@ -1,5 +1,6 @@
 import type { Id, Instant } from '#domains/board/model/state'
 import { checkClosingRoundOpen } from '#domains/board/rules/after-meeting'
+import { placeInNotesOf } from '#domains/board/rules/going-back'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /** A meeting's takeaways: those of the closing round, oldest first, and each topic's, in the order of discussion. */
@@ -16,7 +17,7 @@ export function takeawaysOf({
     closing: closing.filter(({ hidden }) => !hidden),
     topics: topics
       .filter(({ hidden, secret }) => !hidden && !secret)
-      .toSorted((a, b) => (a.discussedOrder ?? Number.MAX_SAFE_INTEGER) - (b.discussedOrder ?? Number.MAX_SAFE_INTEGER))
+      .toSorted((a, b) => placeInNotesOf(a) - placeInNotesOf(b))
       .map(({ id, title }) => ({ topicId: id, title, lines: takeawayLines.filter(({ topicId }) => topicId === id) }))
       .filter((topic) => topic.lines.length > 0),
   }

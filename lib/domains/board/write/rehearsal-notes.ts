@@ -18,8 +18,8 @@ const emptyDraft = {
 } satisfies Prisma.NotesUpdateInput
 
 /**
- * Empties the draft of a board that starts over. Its row stays, because the versions belong to it. This is no job of the
- * notes' domain, since someone could publish the rehearsal before a job runs. The caller has locked the event.
+ * Empties the draft of a board that starts over. Its row stays, because the versions belong to it. A background job would
+ * come too late if someone publishes the rehearsal meanwhile. The caller has locked the event.
  */
 export async function clearRehearsalNotes(tx: Tx, eventId: Id): Promise<void> {
   await tx.$executeRaw`SELECT FROM "Notes" WHERE "eventId" = ${eventId}::uuid FOR NO KEY UPDATE`

@@ -41,7 +41,8 @@ export function buildWithdrawnLineFilters(
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly Phrase[]; saved: string },
 ): WithdrawnLineFilters {
   // Generate the current draft twice: with every topic marked as discussed, and with none. The two are formatted
-  // differently, and a topic's lines must not count as withdrawn just because its status has changed.
+  // differently, and a topic's lines must not count as withdrawn just because its status has changed. Without
+  // `spentMs`, its notes don't make a topic count as reached.
   const now = [1, null].map((discussedOrder) =>
     buildNotesDraftMarkdown(
       topics.map((topic) => ({ ...topic, discussedOrder, spentMs: 0 })),

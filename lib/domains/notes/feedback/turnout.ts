@@ -5,6 +5,7 @@ import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import type { EventView } from '#domains/events/view'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import type { PagePosition } from '#lib/paging'
 import { readRatings } from './feedback.ts'
@@ -23,6 +24,10 @@ export type Turnout = {
 export type TurnoutPage = PagePosition & { events: Turnout[] }
 
 const perPage = 12
+
+/** SQL for `wasReached` (lib/domains/board/rules/going-back.ts), about topic `t`. */
+const wasReachedSql = Prisma.sql`(t."status" = 'discussed' OR t."status" IN ('open', 'parked') AND t."spentMs" > 0
+  AND EXISTS (SELECT FROM "Line" l WHERE l."boardId" = t."boardId" AND l."topicId" = t."id" AND NOT l."hidden" AND NOT l."removed"))`
 
 /** One page of past events with their statistics, latest first. Empty for everyone but organizers. */
 export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {
@@ -89,7 +94,7 @@ async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Co
            count(*) FILTER (WHERE s."maybe" = e."startsAt")::int AS "first",
            e."counted" AND coalesce((SELECT bool_or(h."counted") FROM held h WHERE h."startsAt" < e."startsAt"), true) AS "comparable",
            coalesce(
-             nullif((SELECT count(*) FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" = 'discussed' AND NOT t."hidden"), 0),
+             nullif((SELECT count(*) FROM "Topic" t WHERE t."boardId" = e."id" AND ${wasReachedSql} AND NOT t."hidden"), 0),
              nullif((SELECT count(*) FROM "NotesTopic" t WHERE t."eventId" = e."id"), 0))::int AS "topics"
       FROM held e LEFT JOIN guests g ON g."eventId" = e."id" LEFT JOIN since s ON s."personId" = g."personId"
      WHERE e."id" = ANY(${idArrayParameterSql(ids)}) GROUP BY e."id", e."startsAt", e."counted"`

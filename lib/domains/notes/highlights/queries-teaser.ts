@@ -18,7 +18,7 @@ import { getPreviousEventHighlights, type Highlights } from './queries.ts'
  */
 export const readTopicTeaser: TopicTeaser = async ({ id }) => {
   const [board, leftOver, published, lastTime] = await Promise.all([
-    getPublicTopicsOfEvent(visitor, id, { keepsRehearsed: true }),
+    getPublicTopicsOfEvent(visitor, id, { inAnyStatus: true }),
     readTopicsToCarryOver(db(), id, { from: 'last' }),
     readPublishedTitles(id),
     getPreviousEventHighlights(id),

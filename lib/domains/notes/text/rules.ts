@@ -1,4 +1,4 @@
-import { wasReached } from '#domains/board/rules/going-back'
+import { placeInNotesOf, wasReached } from '#domains/board/rules/going-back'
 import type { EventStatus } from '#domains/events/rules-status'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
@@ -197,7 +197,7 @@ export function splitByReached(topics: readonly DraftTopic[]): { reached: DraftT
   const isReached = (topic: DraftTopic) => wasReached(topic, topic.lines.length > 0)
   const reached = topics
     .filter(isReached)
-    .map((topic) => ({ ...topic, discussedOrder: topic.discussedOrder ?? Number.MAX_SAFE_INTEGER }))
+    .map((topic) => ({ ...topic, discussedOrder: placeInNotesOf(topic) }))
     .toSorted((a, b) => a.discussedOrder - b.discussedOrder)
 
   return { reached, left: topics.filter((topic) => !isReached(topic)) }

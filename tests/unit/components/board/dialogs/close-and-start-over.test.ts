@@ -1,9 +1,20 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
+import { ClosedBar, ClosedSummary } from '#components/board/closing/closed-summary.tsx'
 import { BoardMenu } from '#components/board/dialogs/board-menu.tsx'
 import { CloseBoardConfirmation } from '#components/board/dialogs/close-board.tsx'
 import { StartOverConfirmation } from '#components/board/dialogs/start-over.tsx'
-import { aBoard, act, by, discussingTea, minutes, noon, seconds, withTopics } from '#tests/unit/board/boards'
+import {
+  aBoard,
+  act,
+  by,
+  discussingTea,
+  eventTomorrow,
+  minutes,
+  noon,
+  seconds,
+  withTopics,
+} from '#tests/unit/board/boards'
 import { atEvent } from '#tests/unit/components/board/support/board-event'
 import { drawn, wordsOf } from '#tests/unit/components/board/support/render-with-dialogs'
 
@@ -48,4 +59,18 @@ it('says that reopening takes RSVPs again only if closing ended the event', () =
 
   expect(menu('2026-11-12T12:00:00Z')).toContain('is on again and takes RSVPs')
   expect(menu('2026-11-12T12:30:00Z')).toContain('The notes stay published.')
+})
+
+it('offers the notes, Reopen and Start over after a rehearsal whose only topic was parked with a note', () => {
+  const noted = act(discussingTea(), by('bo'), note)
+  const closed = act(noted, by('mo'), { type: 'set-phase', phase: 'closed', parkTopicIds: ['tea'] }, noon + seconds(9))
+  const page = atEvent(
+    [ClosedSummary, ClosedBar].map((part, key) => createElement(part, { key })),
+    eventTomorrow,
+  )
+
+  expect(wordsOf(drawn(closed, 'mo', page))).toMatch(
+    /Reopen the board Start over….*Discussed.*Tea.*Not reached.*Naps.*Edit notes/,
+  )
+  expect(wordsOf(drawn(closed, 'bo', page))).not.toMatch(/Reopen the board|Start over/)
 })
