@@ -15,6 +15,7 @@ type Props = {
    */
   layout: 'roomy' | 'compact' | 'answer-first'
   kicker: ReactNode
+  belowTitle?: ReactNode
   facts: ReactNode
   people: ReactNode
   children: ReactNode
@@ -22,7 +23,8 @@ type Props = {
 }
 
 /** On wide screens, the cover, `people` and `aside` form a side column. Phones show the parts in the props' order. */
-export function EventPageLayout({ event, layout, kicker, facts, people, children, aside }: Props): ReactNode {
+export function EventPageLayout(props: Props): ReactNode {
+  const { event, layout, kicker, belowTitle, facts, people, children, aside } = props
   const { cover, title, status } = event
   // The cover's box takes the uploaded picture's aspect ratio, within limits, so that common ratios fill it exactly.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
@@ -47,6 +49,7 @@ export function EventPageLayout({ event, layout, kicker, facts, people, children
         >
           {title}
         </h1>
+        {belowTitle}
       </header>
       <div className="poster-facts">{facts}</div>
       {people}

@@ -43,6 +43,8 @@ test('a member finds an open role, claims it, and moderates once an organizer ac
   await expect(page.getByText('Wants to moderate')).toHaveCount(0)
   await page.getByRole('button', { name: 'Accept' }).click()
   await expect(page.getByRole('button', { name: 'Accept' })).toHaveCount(0)
+  await page.goto(`/events/${slug}`)
+  await expect(page.getByRole('link', { name: 'Manage event' })).toBeInViewport()
   await signInAs(page, 'member')
   await page.goto(`/events/${slug}`)
   await expect(page.getByRole('link', { name: 'Check guests in' })).toBeVisible()

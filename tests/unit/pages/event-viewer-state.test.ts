@@ -43,7 +43,6 @@ describe('before the event', () => {
       summaryComesFirst: true,
       cardComesLast: true,
       cardIsSecondChoice: false,
-      maySeeGuests: false,
       mayTakeRoles: false,
     })
   })
@@ -110,19 +109,18 @@ describe('after the event', () => {
   })
 })
 
-describe('the guest list and roles', () => {
+describe('roles', () => {
   it.each([
-    ['a member', { actor: member }, false],
-    ['a moderator', { actor: member, event: { ...event, moderates: true } }, true],
-    ['an organizer', { actor: organizer }, true],
-  ])('decides whether %s may see the guests', (_who, change, maySeeGuests) => {
-    expect(stateOf(change)).toMatchObject({ maySeeGuests, mayTakeRoles: true })
+    ['a member', { actor: member }],
+    ['a moderator', { actor: member, event: { ...event, moderates: true } }],
+    ['an organizer', { actor: organizer }],
+  ])('lets %s take one', (_who, change) => {
+    expect(stateOf(change)).toMatchObject({ mayTakeRoles: true })
   })
 
   it('treats an organizer as a visitor in the preview of a draft', () => {
     expect(stateOf({ actor: organizer, preview: {} })).toMatchObject({
       card: { member: null },
-      maySeeGuests: false,
       mayTakeRoles: false,
     })
   })

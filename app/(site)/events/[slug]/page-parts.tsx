@@ -138,10 +138,9 @@ export function Summary({ page: { event, summary } }: PageProp): ReactNode {
   )
 }
 
-/** The RSVP card. Below it, a member may be offered future events, and organizers and moderators get the guest list. */
+/** The RSVP card. Below it, a member may be offered future events. */
 export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
   const { actor, event, query } = page
-  const guestListLabel = page.past ? t('See who RSVP’d') : t('See who’s going')
 
   return (
     <div
@@ -158,11 +157,6 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
       {page.onlineInstead && !query.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
       {actor.kind === 'member' && viewer.offersFutureEvents ? (
         <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={query.chose} />
-      ) : null}
-      {viewer.maySeeGuests ? (
-        <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
-          {guestListLabel}
-        </ButtonLink>
       ) : null}
     </div>
   )

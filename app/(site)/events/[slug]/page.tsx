@@ -7,6 +7,7 @@ import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.t
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
+import { OrganizeEventLink } from '#components/events/organize-event-link.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
 import { rsvpResultText } from '#components/events/rsvp/rsvp-result-text.ts'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
@@ -73,6 +74,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         event={event}
         layout={join ? 'compact' : 'roomy'}
         kicker={viewer.live ? <Badge tone="now">{t('Live now')}</Badge> : null}
+        belowTitle={<OrganizeEventLink actor={actor} event={event} past={past} />}
         facts={<WhenAndWhere page={page} />}
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={lastTime ? <TakeawaysCard of={lastTime} /> : null}

@@ -1,5 +1,4 @@
 import { type MemberRsvpActions, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
-import { isOrganizer } from '#lib/auth/actor'
 import type { EventPageData } from './load-event-page.ts'
 
 /** What an event's page offers one viewer, and in which order. */
@@ -16,13 +15,12 @@ export type ViewerState = {
   /** Whether joining the meeting matters more than the RSVP card. Not for someone who needs the card to get in. */
   cardIsSecondChoice: boolean
   offersFutureEvents: boolean
-  maySeeGuests: boolean
   mayTakeRoles: boolean
 }
 
 /** Decides the viewer's state from the loaded data alone. `actions` are only handed on to the RSVP card. */
 export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): ViewerState {
-  const { actor, event, preview, join, query } = page
+  const { actor, preview, join, query } = page
   const card = rsvpCardOf(page, actions)
   const { isNew: mayRsvp, title } = rsvpCardState(card)
 
@@ -37,7 +35,6 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
     cardComesLast: shortcut !== null && join === null,
     cardIsSecondChoice: (live || join !== null) && join?.kind !== 'get-link',
     offersFutureEvents: query.said === 'yes' || Boolean(query.chose),
-    maySeeGuests: !preview && (event.moderates || isOrganizer(actor)),
     mayTakeRoles: !preview && actor.kind === 'member',
   }
 }

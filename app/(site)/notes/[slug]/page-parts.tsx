@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { DraftOrCanceledBadge } from '#components/events/draft-or-canceled-badge.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { EventDateTime } from '#components/events/event-date-time.tsx'
+import { OrganizeEventLink } from '#components/events/organize-event-link.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { talkRowsOf } from '#components/events/talk-rows.tsx'
 import { WithList } from '#components/events/with-list.tsx'
@@ -14,7 +15,6 @@ import { Markdown } from '#components/ui/markdown.tsx'
 import { ShareButton } from '#components/ui/share-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortPlace, isPast, notesReplaceEventPage } from '#domains/events/view'
-import { isOrganizer } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/text/unicode'
 import { formatDay } from '#lib/time/date-format'
@@ -47,7 +47,7 @@ export function Head({ page }: PageProp): ReactNode {
   )
 }
 
-function HeadButtons({ page: { event, notes } }: PageProp): ReactNode {
+function HeadButtons({ page: { actor, event, notes } }: PageProp): ReactNode {
   const links = [
     { label: t('Watch the recording'), url: notes.extras.recordingUrl },
     { label: t('See the slides'), url: notes.extras.slidesUrl },
@@ -72,6 +72,7 @@ function HeadButtons({ page: { event, notes } }: PageProp): ReactNode {
           {t('Edit notes')}
         </ButtonLink>
       ) : null}
+      <OrganizeEventLink actor={actor} event={event} past={isPast(event, new Date())} />
       {notes.status === 'published' ? (
         <ShareButton path={paths.notes(event.slug)} title={t('Notes from {title}', { title: event.title })} />
       ) : null}
@@ -100,7 +101,6 @@ export function Details({ page }: PageProp): ReactNode {
     ...talkRowsOf(page.talks),
     ...linkRowsOf(page),
     ...boardRowsOf(page),
-    ...guestRowsOf(page),
   ]
 
   return (
@@ -146,11 +146,4 @@ function boardRowsOf({ event, notes }: NotesPageData): DetailRow[] {
   if (!notes.boardHasTopics) return []
 
   return [{ label: t('Board'), value: <TextLink href={paths.board(event.slug)}>{t('See the topics')}</TextLink> }]
-}
-
-function guestRowsOf({ actor, event }: NotesPageData): DetailRow[] {
-  if (!event.moderates && !isOrganizer(actor)) return []
-
-  const value = <TextLink href={paths.organizeEvent(event.id)}>{t('See who RSVP’d')}</TextLink>
-  return [{ label: t('Guests'), value }]
 }
