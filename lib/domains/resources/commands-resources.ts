@@ -1,3 +1,4 @@
+import { markAddedToday } from '#domains/resources/library/added-day'
 import { libraryEditRefusal } from '#domains/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#domains/resources/library/policy'
 import { mergeResourceFields } from '#domains/resources/library/rules-fields'
@@ -49,6 +50,7 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
       const id = newId()
       const slug = numberedSlug(wanted, attempt)
       if (!(await store.addResource(tx, { id, slug, ...resourceRow(input) }))) continue
+      await markAddedToday(tx, id)
       await recordAuditEntry(tx, actor, { act: 'resource-added', subject: 'library', subjectId: id })
       return ok({ id, slug })
     }

@@ -10,19 +10,33 @@ import { db, type Tx } from '#lib/db/client'
 
 const itemsShown = 12
 const itemsPerShelf = 3
+const newItemsShown = 3
 
-/** What the library's first page shows. `more` are the other entries of a library that is too small for shelves. It never has a draft. */
+/**
+ * What the library's first page shows. It never has a draft. `more` stands in for shelves: it has the newest entries if
+ * `topics` fill the page, and all others if the library is small.
+ */
 export type LibraryFirstPage = { startHere: LibraryItem[]; topics: TopicWithItems[]; more: LibraryItem[] }
 
 export async function getLibraryFirstPage(): Promise<LibraryFirstPage> {
   const [startHere, topics] = await Promise.all([listStartHere(db()), listLatestTopicsWithItems(db())])
 
-  const cameUp = topics.flatMap(({ items }) => items)
-  if (cameUp.length === 0 || cameUp.length === itemsShown) return { startHere, topics, more: [] }
+  const shownIds = idsOnFirstPage({ startHere, topics, more: [] })
+  return { startHere, topics, more: await listMoreItems(topics, shownIds) }
+}
 
-  const shown = idsOnFirstPage({ startHere, topics, more: [] })
+async function listMoreItems(topics: TopicWithItems[], shownIds: Set<string>): Promise<LibraryItem[]> {
+  const oldestTopic = topics.at(-1)
+  if (!oldestTopic) return []
+
+  const cameUp = topics.flatMap(({ items }) => items)
+  if (cameUp.length === itemsShown) {
+    const newer = { since: oldestTopic.day, exceptIds: [...shownIds] }
+    return listLibraryItems(db(), newer, 'added', { offset: 0, limit: newItemsShown })
+  }
+
   const all = await listLibraryItems(db(), {}, 'reading', { offset: 0, limit: itemsShown + 1 })
-  return { startHere, topics, more: all.length > itemsShown ? [] : all.filter(({ id }) => !shown.has(id)) }
+  return all.length > itemsShown ? [] : all.filter(({ id }) => !shownIds.has(id))
 }
 
 /**

@@ -72,7 +72,10 @@ describe('the list', () => {
   it('sorts by last mention, by the number of mentions, by title and by arrival', async () => {
     for (const [at, title] of ['Often', 'Lately', 'never'].entries()) {
       const { id } = await add(title, { url: `https://example.org/${title}` })
-      await db().resource.update({ where: { id }, data: { createdAt: new Date(2020, at) } })
+      await db().resource.update({
+        where: { id },
+        data: { createdAt: new Date(2020, at), addedDay: `2020-0${at + 1}-01` },
+      })
     }
     await aPage('A page of January')
     for (const day of ['2025-01-01', '2025-02-01']) await notesOn(day, 'https://example.org/Often')

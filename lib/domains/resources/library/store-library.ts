@@ -11,6 +11,8 @@ export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed' | 'unt
   ids?: readonly string[] | undefined
   exceptIds?: readonly string[]
   drafts?: boolean
+  /** Only items whose own date is this day or later. A date that an import assigned doesn't count. */
+  since?: string
 }
 
 export type SelectionOfKinds = Selection & { kinds?: readonly LibraryKind[] | undefined }
@@ -28,27 +30,32 @@ function libraryFilterSql({ tag, discussed, untagged, start, ids, exceptIds }: S
 
 const resources = (which: SelectionOfKinds) => Prisma.sql`"Resource" WHERE ${libraryFilterSql(which)}
   ${which.kinds ? Prisma.sql`AND "kind" = ANY(${which.kinds}::text[])` : Prisma.empty}
-  ${which.year ? Prisma.sql`AND "year" = ${which.year}` : Prisma.empty}`
+  ${which.year ? Prisma.sql`AND "year" = ${which.year}` : Prisma.empty}
+  ${which.since ? Prisma.sql`AND "addedDay" >= ${which.since}` : Prisma.empty}`
 
 const pages = (which: SelectionOfKinds) => Prisma.sql`"Entry" WHERE ${libraryFilterSql(which)}
   AND ${which.kinds?.includes('page') ?? true}
   ${which.year ? Prisma.sql`AND "day" LIKE ${`${which.year}-%`}` : Prisma.empty}
+  ${which.since ? Prisma.sql`AND nullif("day", "placeholderDay") >= ${which.since}` : Prisma.empty}
   ${which.drafts ? Prisma.empty : Prisma.sql`AND "status" = 'published'`}`
 
-/** `reading` is the site's own form of the API's `recent`: among equals, those with more to read come first. */
+/**
+ * `reading` is the site's own form of the API's `recent`. An item's own date counts as a mention, or a new one, which
+ * nothing links to yet, would come last. Among equals, those with more to read come first.
+ */
 type Order = LibrarySort | 'reading'
 
-/** The ORDER BY clause for each order. Each has an index on "Resource" (see the migrations `library` and `reading_order`). */
+/** The ORDER BY clause for each order. Each has an index on "Resource" (see the migrations `library` and `resource_added_day`). */
 const orders: Record<Order, Prisma.Sql> = {
   reading: Prisma.sql`"latest" DESC, "lacksSentence", "lacksLink", "sortTitle", "id"`,
-  recent: Prisma.sql`"latest" DESC, "sortTitle", "id"`,
+  recent: Prisma.sql`"mentioned" DESC, "sortTitle", "id"`,
   mentions: Prisma.sql`"mentionCount" DESC, "sortTitle", "id"`,
   title: Prisma.sql`"sortTitle", "id"`,
   added: Prisma.sql`"createdAt" DESC, "sortTitle", "id"`,
 }
 
 const common = Prisma.sql`"id", "slug", "revision", "mentionCount", "meetingCount", "lastMentionDay"`
-const sortKeys = Prisma.sql`"createdAt", lower("title") AS "sortTitle"`
+const sortKeys = Prisma.sql`"createdAt", lower("title") AS "sortTitle", coalesce("lastMentionDay", '') AS "mentioned"`
 
 /** What a library page has in the place of each field of a resource. */
 const pageFields: Record<ResourceFieldName, string> = {
@@ -66,10 +73,7 @@ const pageFieldsSql = Prisma.raw(resourceFieldNames.map((name) => pageFields[nam
 
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
-/**
- * Lists resources and library pages, of all kinds unless `kinds` is given. When sorting by latest mention, a library
- * page's own date counts as a mention. Otherwise a new page, which nothing links to yet, would come last.
- */
+/** Lists resources and library pages, of all kinds unless `kinds` is given. */
 export async function listLibraryItems(
   tx: Tx,
   which: SelectionOfKinds,
@@ -81,7 +85,7 @@ export async function listLibraryItems(
     SELECT ${common}, ${resourceFieldsSql}, "words", "draft"
     FROM (
       (SELECT ${common}, ${sortKeys}, ${resourceFieldsSql}, NULL::int AS "words", false AS "draft",
-              coalesce("lastMentionDay", '') AS "latest", "line" = '' AS "lacksSentence", "url" IS NULL AS "lacksLink"
+              greatest("lastMentionDay", "addedDay", '') AS "latest", "line" = '' AS "lacksSentence", "url" IS NULL AS "lacksLink"
        FROM ${resources(which)} ${first})
       UNION ALL
       (SELECT ${common}, ${sortKeys}, ${pageFieldsSql}, "words", "status" = 'draft',

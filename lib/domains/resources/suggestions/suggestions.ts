@@ -1,5 +1,6 @@
 import { lockPerson } from '#domains/people/person/store'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from '#domains/resources/commands-resources'
+import { markAddedToday } from '#domains/resources/library/added-day'
 import { libraryEditRefusal } from '#domains/resources/library/commands-library-pages'
 import { mayEditLibrary } from '#domains/resources/library/policy'
 import { readExcludedUrlMatcher } from '#domains/resources/library/queries-excluded-urls'
@@ -76,6 +77,7 @@ export async function addLinkOnce(
   const [resource] = await addManyResources(tx, [{ url, title, line, kind: guessResourceKind(url, title, line) }])
   if (!resource?.added) return
 
+  await markAddedToday(tx, resource.id)
   await deleteSuggestionsByUrl(tx, url)
   await recordAuditEntry(tx, actor, { act: 'resource-added', subject: 'library', subjectId: resource.id })
 }
