@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { internalClientAddress } from '#lib/http/internal-request'
+import { internalClientOf } from '#lib/http/internal-request'
 import { pathOf } from '#lib/http/request-url-and-headers'
 import { isApiPath, isBoardCommandsPath, isBoardStreamPath, isNextPath } from '#lib/path-classes'
 import { sharedMetrics } from './prometheus-metrics.ts'
@@ -18,7 +18,7 @@ function timeRequest(message: unknown): void {
   const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
   const kind = requestKindOf(request)
   // Skip streams, and internal requests, whose time is already part of the request that caused them.
-  if (kind === 'stream' || internalClientAddress(request) !== null) return
+  if (kind === 'stream' || internalClientOf(request) !== null) return
   const stop = sharedMetrics().requests.startTimer({ kind })
   response.once('finish', () => stop({ status: response.statusCode }))
 }

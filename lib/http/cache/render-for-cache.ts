@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { internalRequestHeadersFor, thisMachine } from '#lib/http/internal-request'
+import { internalRequestHeadersFor } from '#lib/http/internal-request'
 import { themeCookie } from '#lib/http/theme-cookie'
 import type { PageKey, RenderedPage } from './page-cache.ts'
 
@@ -15,7 +15,7 @@ export async function renderPageForCache(
   { path, theme, loopback }: PageKey,
 ): Promise<RenderedPage | null> {
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
-  const headers = { ...internalRequestHeadersFor(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
+  const headers = { ...internalRequestHeadersFor({ address: '', loopback }), ...(cookie && { cookie }) }
   // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.
   const request = get(origin, { path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) })
   const [answer] = (await once(

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { BlockList } from 'node:net'
 import { clientAddress, isThisMachine } from '#lib/http/client-address'
-import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
+import { addInternalRequestHeader, type Client, internalClientOf } from '#lib/http/internal-request'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import type { RequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
@@ -35,9 +35,9 @@ export function sendRefusalOrRedirect(response: ServerResponse, verdict: Exclude
 }
 
 /** Who sent a request. For an internal one, that is the client whose request caused it. */
-export function clientOf(request: IncomingMessage, site: Site): Pick<RequestContext, 'address' | 'loopback'> {
-  const address = internalClientAddress(request)
-  if (address !== null) return { address, loopback: address === thisMachine }
+export function clientOf(request: IncomingMessage, site: Site): Client {
+  const original = internalClientOf(request)
+  if (original) return original
 
   return {
     address: clientAddress(request.socket.remoteAddress ?? '', request.headers, site.proxies),
@@ -56,14 +56,14 @@ export function allowAnyOrigin(request: IncomingMessage, response: ServerRespons
  * Removes proxy headers and normalizes Host and Origin, which we have already checked. Otherwise Next would compare
  * Origin with X-Forwarded-Host, and build the URL of its internal requests from X-Forwarded-Proto.
  */
-export function normalizeHeaders(request: IncomingMessage, site: Site, address: string): void {
+export function normalizeHeaders(request: IncomingMessage, site: Site, client: Client): void {
   const { headers } = request
   for (const name of Object.keys(headers))
     if (name.startsWith('x-forwarded-') || name === 'forwarded') delete headers[name]
   if (site.mode === 'production') headers.host = new URL(site.siteUrl).host
   if (headers.origin !== undefined && !isApiUrl(request.url ?? '/'))
     headers.origin = site.mode === 'production' ? site.siteUrl : `http://${headers.host}`
-  addInternalRequestHeader(request, address)
+  addInternalRequestHeader(request, client)
 }
 
 /** Gives a response that isn't a static file its nonce and content security policy. */

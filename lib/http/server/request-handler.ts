@@ -5,7 +5,7 @@ import type { PageCache } from '#lib/http/cache/page-cache'
 import { isTrustedProxy, trustedProxies } from '#lib/http/client-address'
 import { passGate } from '#lib/http/gate/gate'
 import type { GatedStreams } from '#lib/http/gate/gated-streams'
-import { internalClientAddress } from '#lib/http/internal-request'
+import { internalClientOf } from '#lib/http/internal-request'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { pathOf } from '#lib/http/request-url-and-headers'
 import { bufferPage } from '#lib/http/response/buffer-page'
@@ -50,7 +50,7 @@ export function makeRequestHandler(
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method, url = '/' } = request
     const path = pathOf(url)
-    const isInternal = internalClientAddress(request) !== null
+    const isInternal = internalClientOf(request) !== null
 
     // 1. Set the headers that every answer has.
     closeIfBodyUnread(request, response)
@@ -65,7 +65,7 @@ export function makeRequestHandler(
     // 3. Find the client's address, and prepare the request for Next.
     const context: RequestContext = { response, ...steps.clientOf(request, site), nonce: '' }
     if (allowsAnyOrigin(path)) steps.allowAnyOrigin(request, response, site)
-    steps.normalizeHeaders(request, site, context.address)
+    steps.normalizeHeaders(request, site, context)
     correctNextErrorStatuses(request, context)
 
     // 4. Send a static file. Next sends those in `public/`.

@@ -142,7 +142,7 @@ it('lets a stranger read an open page, but post to none except the setup form on
 
   expect(await statusOf('/privacy')).toBe(200)
   expect([await statusOf('/privacy', {}, ''), await statusOf('/welcome', {}, '')]).toEqual([401, 200])
-  expect(await statusOf('/welcome', internalRequestHeadersFor('192.0.2.1'), '')).toBe(401)
+  expect(await statusOf('/welcome', internalRequestHeadersFor({ address: '192.0.2.1', loopback: false }), '')).toBe(401)
 })
 
 it('stops a stranger who passed while the site was public, but still waits for a render', async () => {
@@ -171,7 +171,7 @@ it('lets a member’s vote pass while pages wait for the database, and still sto
 
 it('also stops the site’s requests to itself', async () => {
   await closeSite()
-  const inside = internalRequestHeadersFor('127.0.0.1')
+  const inside = internalRequestHeadersFor({ address: '127.0.0.1', loopback: false })
 
   expect([await statusOf('/events', inside), await statusOf('/events', inside, '')]).toEqual([307, 401])
 })
