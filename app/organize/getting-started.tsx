@@ -38,5 +38,5 @@ export async function GettingStarted(): Promise<ReactNode> {
     )
   if (stage !== 'starting') return null
   const done = await getSetupChecklist(await currentActor())
-  return done && <SetupChecklist done={done} hide={hideChecklist} />
+  return done && <SetupChecklist done={done} mode={env().mode} hide={hideChecklist} />
 }
