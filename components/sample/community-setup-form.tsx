@@ -132,6 +132,15 @@ export function CommunitySetupForm(props: Props): ReactNode {
           </p>
         </Notice>
       ) : null}
+      {backupFolder ? (
+        <Checkbox
+          scope={scope}
+          name="keepsLibrary"
+          label={t('Keep the library about distributed systems')}
+          hint={t('The sample’s resources, pages, and tags, in English and without your changes.')}
+          defaultChecked={typed.keepsLibrary === 'on'}
+        />
+      ) : null}
       <div>
         <SubmitButton>{t('Start my community')}</SubmitButton>
       </div>

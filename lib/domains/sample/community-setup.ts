@@ -26,6 +26,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
+import { seedLibrary } from './seed-library.ts'
 
 /** The data for the form that sets up a new community. */
 export type Welcome = {
@@ -100,7 +101,7 @@ export async function setUpCommunity(
   const backup = backupFolder ? await backUpSample() : ok(null)
   if (!backup.ok) return backup
 
-  const started = await transaction(async (tx) => {
+  const work = async (tx: Tx): Promise<Result<{ sessionId: string | null }>> => {
     await lockFirstOrganizerCreation(tx)
     const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
@@ -139,9 +140,12 @@ export async function setUpCommunity(
     })
     await saveAccessSettings(tx, input)
     if (logo.value) await saveLogo(tx, { bytes: logo.value, type: 'image/webp' }, now)
+    if (backupFolder && input.keepsLibrary) await seedLibrary(tx)
     await recordAuditEntry(tx, { kind: 'member', id }, { act: 'settings-saved', subject: 'site' })
     return ok({ sessionId: organizer ? null : await createSession(tx, id, userAgent, now) })
-  })
+  }
+  // The timeout is long because adding the library can take many seconds on a busy machine.
+  const started = await transaction(work, db(), { timeout: 120_000 })
   await loadSiteLanguage()
   if (started.ok && input.access === 'members') await waitForAllServers()
 

@@ -13,6 +13,8 @@ export const newCommunity = z.object({
   email: optional(emailAddress),
   /** Whether the organizer’s address becomes the public contact address. */
   isContact: checkbox,
+  /** Whether the sample’s library is added again after the sample is deleted. */
+  keepsLibrary: checkbox.optional(),
   language: language.optional(),
   timeZone,
   accent,

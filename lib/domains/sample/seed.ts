@@ -1,21 +1,15 @@
-import { addResources } from '#domains/resources/library/store'
-import { createEntry } from '#domains/resources/library/store-library-pages'
 import { fillInTagDefinitions } from '#domains/resources/tags/tags'
 import { stageOrder } from '#domains/resources/tags/view'
 import { createSite, createSiteTexts, readSite } from '#domains/site/store'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
-import { newId } from '#lib/ids'
-import { renderArticleOrThrow } from '#lib/markdown/article'
-import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
 import { people } from '#prisma/seed/people'
-import { resources } from '#prisma/seed/resources'
 import { cafe, site as sampleSite } from '#prisma/seed/site'
-import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
-import { unwrapLines } from '#prisma/seed/unwrap-lines'
+import { adoptionCurve } from '#prisma/seed/tags'
 import { createEmptySite, renderTexts } from './empty-site.ts'
 import { seedNotes, seedPastEvents } from './insert-past-events.ts'
+import { seedLibrary } from './seed-library.ts'
 import { seedPastMeetings } from './simulate-past-meetings.ts'
 import * as store from './store.ts'
 
@@ -31,21 +25,7 @@ async function insertSampleRows(tx: Tx, now: Date): Promise<void> {
   await createSite(tx, { ...row, stage: 'sample' })
   await createSiteTexts(tx, renderTexts({ about, format, credits, problems, call, conduct, privacy, imprint }))
   await store.createPeople(tx, people)
-  await addResources(
-    tx,
-    resources.map(({ key, ...resource }) => ({ slug: key, tags: tagsOf(key), ...resource })),
-  )
-  for (const { markdown, ...entry } of entries) {
-    const publishedAt = new Date(`${entry.day}T12:00:00Z`)
-    await createEntry(tx, {
-      ...entry,
-      tags: tagsOf(entry.slug),
-      id: newId(),
-      publishedAt,
-      text: renderArticleOrThrow(unwrapLines(markdown)),
-    })
-  }
-  await fillInTagDefinitions(tx, definitions)
+  await seedLibrary(tx)
   await fillInTagDefinitions(
     tx,
     stageOrder.flatMap((stage) => adoptionCurve[stage].map((name) => ({ name, stage }))),

@@ -10,7 +10,7 @@ knew what his own would do with a thousandth of that: hang for a long time, then
 What kept the stream up was a content delivery network: the same few seconds of video, copied to machines close to the
 viewers, so that most requests don’t travel far. That explained the stream. It also made him wonder what else he’d have to
 know to build something like it, and that led to a year of learning. This article retells that year, with a few comments
-from our table. It’s one person’s path, so take what works for you.
+of our own. It’s one person’s path, so take what works for you.
 
 ## Four ideas before any code
 
@@ -162,7 +162,7 @@ chunks that no file uses anymore? And how do you find out that a disk has been l
 
 ## What we’d add
 
-We talked about this at one of our events and added three things.
+Three more things are worth doing.
 
 **Break it on purpose, and early.** Run \`kill -9\` on a process in the middle of a write. Drop one packet in ten. Set one machine’s
 clock back an hour. A system that has never failed isn’t robust. It’s untested.[^test]

@@ -123,7 +123,7 @@ which ROS 2 uses, works well for sensor data that goes to many readers on your o
 
 ## Monitoring and load testing
 
-Two kinds of tools came up, and they answer different questions. Prometheus with Grafana, or Kibana for logs, show you what the system
+There are two kinds of tools, and they answer different questions. Prometheus with Grafana, or Kibana for logs, show you what the system
 is doing *now*. Locust, JMeter, and Gatling show you what it would do under more load. A load test tells the truth only if it does what
 your users do. A hundred clients that politely wait for each answer will never show you a queue that keeps growing.
 
@@ -141,7 +141,7 @@ A plan that fits into your evenings:
 
 Go makes it cheap to wait for many things at once, but it doesn’t tell you what to do when half of them never show up. And does
 functional programming on top of an orchestrator such as Kubernetes make state more predictable, or does it only move the state to where
-you don’t look? None of us could say. Here are the questions we’d love to hear your take on.
+you don’t look? It’s hard to say. Here are the questions we’d love to hear your take on.
 
 [^slow]: If a network can delay messages for any length of time, no one can tell a crashed process from a slow one. Fischer, Lynch, and
     Paterson showed in 1985 what that means: if even one process can crash, no deterministic protocol is guaranteed to reach consensus.
@@ -161,7 +161,7 @@ export const studyNotes: SeedEntry = {
   day: '2023-04-20',
   startHere: true,
   sources: [
-    { label: 'the study notes of a member', url: null },
+    { label: 'an engineer’s study notes', url: null },
     {
       label: 'Fallacies of distributed computing',
       url: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',

@@ -58,8 +58,7 @@ road from both ends, and the comparison is the best part. You’ll find all of t
 ## Where to start
 
 Our [[Study notes: distributed systems|study notes]] map out the questions. [[Discovering distributed systems]] follows one
-engineer who learned by building. And the [notes from our events](/notes) show what people who run these systems bring up when
-no one sets the agenda. It’s rarely what’s in the textbooks.
+engineer who learned by building.
 
 [^clock]: Leslie Lamport’s 1978 paper, *Time, Clocks, and the Ordering of Events in a Distributed System*, shows how much
     order you can get without asking what time it is.

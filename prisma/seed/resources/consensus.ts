@@ -161,7 +161,7 @@ export const consensus: SeedResource[] = [
     kind: 'talk',
     author: 'Dineshkumar',
     year: null,
-    line: 'Our organizer’s talks at other meetups and conferences, about Go, Kafka, and distributed systems.',
+    line: 'Talks at meetups and conferences, about Go, Kafka, and distributed systems.',
   },
   {
     key: 'dineshkumar-recordings',
@@ -170,6 +170,6 @@ export const consensus: SeedResource[] = [
     kind: 'video',
     author: 'Dineshkumar',
     year: null,
-    line: 'Our organizer’s talks on video, if you weren’t in the room.',
+    line: 'Meetup and conference talks on video, if you weren’t in the room.',
   },
 ]

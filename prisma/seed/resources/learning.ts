@@ -9,7 +9,7 @@ export const learning: SeedResource[] = [
     kind: 'book',
     author: 'Martin Kleppmann',
     year: null,
-    line: 'Storage, replication, and consistency in one careful book. Most of our arguments end with someone quoting it.',
+    line: 'Storage, replication, and consistency in one careful book. Many arguments end with someone quoting it.',
   },
   {
     key: 'building-microservices',
@@ -128,7 +128,7 @@ export const learning: SeedResource[] = [
     kind: 'video',
     author: null,
     year: null,
-    line: 'A channel that helped one of us write an RPC library and Raft.',
+    line: 'A channel that helps you write an RPC library and Raft.',
   },
   {
     key: 'rpc-and-raft-playlist',

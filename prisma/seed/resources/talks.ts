@@ -98,7 +98,7 @@ export const talks: SeedResource[] = [
     kind: 'talk',
     author: null,
     year: null,
-    line: 'A publisher picks Go. Compare it with the migration stories from our first event.',
+    line: 'A publisher picks Go. Compare it with your own migration stories.',
   },
   {
     key: 'large-scale-architectures-panel',
@@ -107,7 +107,7 @@ export const talks: SeedResource[] = [
     kind: 'talk',
     author: null,
     year: null,
-    line: 'Several large systems at one table, which is how we like our events, too.',
+    line: 'Several large systems at one table, so you can compare their answers.',
   },
   {
     key: 'heretical-resilience',

@@ -8,7 +8,7 @@ export const toolsRun: SeedResource[] = [
     kind: 'tool',
     author: null,
     year: null,
-    line: 'Scales well, and hurts in interesting ways. Our first event started with the second part.',
+    line: 'Scales well, and hurts in interesting ways. Ask someone who runs it about the second part.',
   },
   {
     key: 'envoy',
@@ -17,7 +17,7 @@ export const toolsRun: SeedResource[] = [
     kind: 'tool',
     author: null,
     year: null,
-    line: 'A proxy that came up at our first event, next to production readiness.',
+    line: 'A proxy that handles retries, timeouts, and metrics for the service next to it.',
   },
   {
     key: 'docker-source',

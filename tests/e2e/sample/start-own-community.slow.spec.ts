@@ -35,6 +35,9 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await expect(page.getByText('Save a seat')).toHaveCSS('background-color', 'rgb(249, 115, 22)')
   await zone.fill('Seattle')
   await page.getByRole('option', { name: 'America/Los Angeles Seattle' }).click()
+  const keepLibrary = page.getByLabel('Keep the library about distributed systems')
+  await expect(keepLibrary).not.toBeChecked()
+  await keepLibrary.check()
   const start = page.getByRole('button', { name: 'Start my community' })
   await start.click()
 
@@ -46,14 +49,17 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await expect(steps.getByRole('link')).toHaveText([
     'Create your first event',
     'Bring your people',
-    'Send a test email',
     'Import your events, notes, and links',
   ])
+  await expect(steps.getByRole('listitem').last()).toContainText(/Put the site online.*npm run deploy/)
   await expect(page.getByRole('banner')).toContainText('Tea Chat')
   expect(globSync(`${site.folder}/backups/*-before-own-community.backup.gz`)).toHaveLength(1)
   expect(await axeFindings(page)).toEqual([])
   await page.getByRole('button', { name: 'Hide checklist' }).click()
   await expect(steps).toBeHidden()
+
+  await page.goto(`${site.url}/resources`)
+  await expect(page.getByRole('link', { name: 'Study notes: distributed systems' }).first()).toBeVisible()
 
   await page.goto(`${site.url}/organize/settings`)
   await expect(zone).toHaveValue('America/Los_Angeles')

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import sharp from 'sharp'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { sendTestMail } from '#domains/mail/commands'
 import { chooseSetupLanguage, getSetupFormData, setUpCommunity } from '#domains/sample/community-setup'
 import { scheduleUpcomingSampleEvents } from '#domains/sample/schedule-upcoming-events'
@@ -14,10 +14,14 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
-import { env } from '#lib/env'
+import { env, setEnv } from '#lib/env'
 import { newId } from '#lib/ids'
+import { entries } from '#prisma/seed/entries'
+import { guestNames, people } from '#prisma/seed/people'
+import { resources } from '#prisma/seed/resources'
 import { openSample } from '#tests/integration/support/filled-sites'
 import { deliver, jobs } from '#tests/integration/support/mails'
+import { aPaper } from '#tests/integration/support/mentions'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 import { allowLog } from '#tests/support/runner/strict-log'
 
@@ -29,9 +33,10 @@ const form = {
   email: 'tara@example.org',
   timeZone: 'Asia/Kolkata',
   isContact: false,
+  keepsLibrary: false,
   logo: new Uint8Array(),
 }
-const start = (actor: Actor, local: boolean, change: Partial<typeof form> = {}) =>
+const start = (actor: Actor, local: boolean, change: Partial<Parameters<typeof setUpCommunity>[1]> = {}) =>
   setUpCommunity(actor, { ...form, ...change }, { local, userAgent: '' })
 
 let folder: string
@@ -109,6 +114,37 @@ it('replaces the sample after a backup, and does not bring it back', async () =>
   expect(await db().series.count()).toBe(0)
 })
 
+it.each(['en-US', 'de-DE'] as const)(
+  'keeps the library on request, without people or meetings: %s',
+  async (language) => {
+    await openSample()
+    const tags = await db().tag.findMany({ orderBy: { key: 'asc' } })
+    await aPaper('Added while trying')
+    valued(await start(visitor, true, { keepsLibrary: true, language }))
+
+    expect([await db().resource.count(), await db().entry.count()]).toEqual([resources.length, entries.length])
+    expect(await db().tag.findMany({ orderBy: { key: 'asc' } })).toMatchObject(
+      tags.map(({ name, definition, uses }) => ({ name, definition, uses, stage: null })),
+    )
+    expect([await db().person.count(), await db().event.count()]).toEqual([1, 0])
+    expect(await db().resource.count({ where: { meetingCount: { gt: 0 } } })).toBe(0)
+
+    const [stored] = await db().$queryRaw<{ text: string }[]>`
+    SELECT concat((SELECT json_agg(r) FROM "Resource" r), (SELECT json_agg(e) FROM "Entry" e),
+                  (SELECT json_agg(v) FROM "TextVersion" v), (SELECT json_agg(s) FROM "SearchItem" s)) AS "text"`
+    const names = [...people.map(({ name }) => name), ...guestNames]
+    expect(names.filter((name) => stored?.text.includes(name))).toEqual([])
+    expect(
+      stored?.text.match(/\bour (first|event|table|organizer|argument)|of us\b|a member\b|came up|\(\/notes/gi),
+    ).toBeNull()
+  },
+)
+
+it('adds no library to a site that had no sample', async () => {
+  valued(await start(visitor, true, { keepsLibrary: true }))
+  expect(await db().resource.count()).toBe(0)
+})
+
 it('keeps the sample for other machines, after bad input, and if the backup fails', async () => {
   await openSample()
   expect(codeOf(await start(await aMember('Olga', 'organizer'), false))).toBe('already-started')
@@ -136,5 +172,17 @@ it('checks off the first steps until an organizer hides them', async () => {
   expect(await getSetupChecklist(visitor)).toBeNull()
   expect(await getSetupChecklist(olga)).toEqual({ event: true, people: true, email: true })
   valued(await hideSetupChecklist(olga))
+  expect(await getSetupChecklist(olga)).toBeNull()
+})
+
+it('ends the first steps with an invitation, but only on a site that is online', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  valued(await start(olga, false))
+  await db().announcement.create({ data: { eventId: (await anEvent()).id, mailed: 1 } })
+  expect(await getSetupChecklist(olga)).not.toBeNull()
+
+  const local = env()
+  onTestFinished(() => setEnv(local))
+  setEnv({ ...local, mode: 'production' })
   expect(await getSetupChecklist(olga)).toBeNull()
 })
