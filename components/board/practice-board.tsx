@@ -3,7 +3,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
 import type { BoardEvent } from '#components/board/parts/event-context.tsx'
-import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import type { Instant, Settings } from '#domains/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#domains/board/view/practice-board-simulation'
@@ -12,11 +11,6 @@ import { t } from '#lib/translation/t'
 import { Board } from './board.tsx'
 
 const practiceMinutes = 15
-
-const usePracticeNotes = createLazyModuleHook(
-  () => import('./practice-notes.tsx'),
-  ({ view }) => view.phase === 'closed',
-)
 
 type WallModule = typeof import('./practice-wall.tsx')
 
@@ -28,10 +22,12 @@ type Props = {
   now: Instant
   timeZone: string
   logoUrl: string | null
+  /** Rendered inside the board, whose state it can read. */
+  notes: ReactNode
 }
 
 /** A board to practice on alone, with simulated people. Nothing is saved. */
-export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUrl }: Props): ReactNode {
+export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUrl, notes }: Props): ReactNode {
   const [server] = useState(() => createPracticeServer(newPracticeBoard(name, settings, now)))
   // The page shows either the board or its wall. `since` is when it last switched.
   const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
@@ -74,12 +70,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
       first={{ ...first, ...server.snapshot('moderator'), viewer }}
       event={event}
       serve={() => server.serverFor('moderator')}
-      notice={<NotesOnceClosed />}
+      notice={notes}
     />
   )
-}
-
-function NotesOnceClosed(): ReactNode {
-  const notes = usePracticeNotes()
-  return notes && <notes.PracticeNotes />
 }

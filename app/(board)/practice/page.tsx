@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
+import { PracticeNotesOnceClosed } from '#components/notes/practice-notes-once-closed.tsx'
 import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor } from '#lib/http/current-request'
@@ -22,6 +23,7 @@ export default async function PracticePage(): Promise<ReactNode> {
       now={Date.now()}
       timeZone={timeZone}
       logoUrl={logoVersion === null ? null : paths.logo(logoVersion)}
+      notes={<PracticeNotesOnceClosed />}
     />
   )
 }

@@ -41,10 +41,9 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await press('Start closing round')
   const notes = page.getByRole('region', { name: 'Your notes are ready.' })
   await expect(notes.getByRole('heading', { name: 'Your notes are ready.' })).toBeInViewport()
-  // The closing round comes first in the notes, and grows as the simulated people add to it.
   await expect(notes.getByRole('heading', { name: title })).toBeVisible()
   await expect(notes).toContainText('Bring more coffee')
-  await expect(notes).toContainText('Decaf works too')
+  await expect(notes.locator('.notes-topic .notes-takeaways').first()).toContainText('Decaf works too')
   await expect(notes.getByRole('link')).toHaveText(['See upcoming events'])
   expect(await axeFindings(page)).toEqual([])
 })

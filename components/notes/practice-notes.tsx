@@ -6,12 +6,12 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Markdown } from '#components/ui/markdown.tsx'
 import type { BoardView } from '#domains/board/view/view'
 import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#domains/notes/text/rules'
 import { renderMarkdown } from '#lib/markdown/render'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { RenderedEventNotes } from './rendered-event-notes.tsx'
 
 /** Shows the notes that a real board would draft, and links to the next steps after practicing. */
 export function PracticeNotes(): ReactNode {
@@ -37,7 +37,7 @@ export function PracticeNotes(): ReactNode {
         )}
       </div>
       <Card size="roomy" className="min-w-0">
-        {notes.ok ? <Markdown tree={notes.value.tree} /> : <p>{notes.failure.message}</p>}
+        {notes.ok ? <RenderedEventNotes tree={notes.value.tree} hadClosingRound /> : <p>{notes.failure.message}</p>}
       </Card>
     </section>
   )
