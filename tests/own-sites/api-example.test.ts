@@ -1,14 +1,16 @@
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
+import { request } from '@playwright/test'
 import { expect, it, onTestFinished } from 'vitest'
+import { newId } from '#lib/ids'
 import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
 import { installWithApt } from '#tests/commands/testing/debian'
 import { hasProgram, needs } from '#tests/support/runner/needs'
 import { OwnSite } from '#tests/support/sites/own-site'
 import { copySample } from '#tests/support/sites/seeded-folder'
 
-// The steps that open docs/api.md. They start the discussion of the sample's next event, so each run has its own site.
+// The steps that open docs/api.md. They start the discussion of one of the sample's events, so each run has its own site.
 
 const [, firstSection = ''] = readFileSync('docs/api.md', 'utf8').split(/^## /m)
 const steps = Array.from(firstSection.matchAll(/```sh\n(.*?)```/gs), ([, lines]) => lines).join('')
@@ -23,14 +25,15 @@ it('has no `#` or `!`, which mean something else at a prompt than in a script', 
   expect(steps).not.toMatch(/[#!]/)
 })
 
-it('works in bash, before the event', needs('curl and jq', hasTools), async () => {
+it('works in bash, after the tour has closed the next event’s board', needs('curl and jq', hasTools), async () => {
   const { site, event } = await startSample()
+  await closeBoardAndPublishNotes(site, event.id)
 
-  await expectEffects(site, event.id, await runSteps('bash', site))
+  await expectEffects(site, await runSteps('bash', site))
 })
 
 it(
-  'works in zsh, during the event',
+  'works in zsh, during the next event',
   needs('curl, jq, zsh and faketime', hasTools && hasProgram('zsh') && libfaketime),
   async () => {
     const { site, event } = await startSample()
@@ -39,7 +42,7 @@ it(
     await (await site.database()).stop()
     await site.start(fakeTimeEnv(libfaketime ?? '', new Date(event.startsAt.getTime() + 600_000)))
 
-    await expectEffects(site, event.id, await runSteps('zsh', site))
+    await expectEffects(site, await runSteps('zsh', site))
   },
 )
 
@@ -58,6 +61,31 @@ async function startSample() {
   return { site, event }
 }
 
+async function closeBoardAndPublishNotes(site: OwnSite, eventId: string): Promise<void> {
+  await using organizer = await request.newContext({ baseURL: site.url, failOnStatusCode: true })
+  const post = (path: string, data: object) => organizer.post(path, { data })
+
+  await post('/api/local/sign-in', { role: 'organizer' })
+  await post(`/api/boards/${eventId}/participants`, { id: newId(), name: 'Organizer' })
+
+  const topicId = newId()
+  for (const command of [
+    { type: 'propose', id: topicId, title: 'Clocks' },
+    { type: 'set-phase', phase: 'discussing' },
+    { type: 'start-topic', topicId },
+    { type: 'add-line', topicId, kind: 'note', text: 'They drift.' },
+    { type: 'set-phase', phase: 'closed' },
+  ])
+    await post(`/api/boards/${eventId}/commands`, { id: newId(), ...command })
+
+  const notes = `/api/organize/events/${eventId}/notes`
+  const readDraft = async () => (await (await organizer.get(notes)).json()).notes
+  await expect.poll(readDraft, { timeout: 60_000 }).not.toBeNull()
+
+  const { revision } = await readDraft()
+  await post(notes, { action: 'publish', markdown: '## Clocks\n\nThey drift.', revision })
+}
+
 /** Runs the steps, and returns what they print. */
 async function runSteps(shell: string, site: OwnSite): Promise<string> {
   const script = steps.replace('http://127.0.0.1:3000', site.url)
@@ -68,8 +96,11 @@ async function runSteps(shell: string, site: OwnSite): Promise<string> {
   return stdout
 }
 
-async function expectEffects(site: OwnSite, eventId: string, printed: string): Promise<void> {
+async function expectEffects(site: OwnSite, printed: string): Promise<void> {
   expect(printed, 'a request was refused').not.toContain('"type":"about:blank"')
+
+  const [last] = await site.rows<{ id: string }>('SELECT "id" FROM "Event" ORDER BY "startsAt" DESC LIMIT 1')
+  const eventId = last?.id
 
   const rsvps = await site.rows(
     `SELECT r."eventId", r."status", p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"

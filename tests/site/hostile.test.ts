@@ -199,6 +199,7 @@ test('unknown URLs under /api get problem+json, and run no server actions', asyn
   for (const path of ['/api', '/api/nothing', '/api/events/a/b/c']) {
     const answer = await ask({ method: 'GET', path })
     expect([answer.status, JSON.parse(answer.text).code], path).toEqual([404, 'not-found'])
+    expect(answer.text, path).toContain('/api/openapi.json')
     const action = await ask({ method: 'POST', path, headers: { 'next-action': 'abc' }, body: '[]' })
     expect([action.status, JSON.parse(action.text).code], path).toEqual([400, 'no-action'])
   }
