@@ -172,6 +172,7 @@ for (const viewport of [laptop, phone])
 
 for (const { count, size } of [
   { count: 6, size: 'large' },
+  { count: 8, size: 'medium' },
   { count: 13, size: 'rows' },
 ])
   test(`a press on Vote counts if voting on ${count} topics starts before its end`, async ({ page, board }) => {
@@ -197,6 +198,7 @@ for (const { count, size } of [
     await expect.poll(board.saved).toMatchObject({ me: { votes: [board.topicId] } })
     await expect(page.getByText('Pick your 3 favorites')).toBeVisible()
     await expect(page.locator(`.topics-${size} > .topic`)).toHaveCount(count)
+    if (size === 'medium') await expect(page.locator('.topics-medium')).toHaveCSS('--detail-lines', '4')
   })
 
 for (const type of ['finish-topic', 'next-topic'])
