@@ -55,7 +55,7 @@ export function EventStatistics({ event, past, invitees, topics, leftOver = 0, r
   const figures = [
     ...unlessZero(t('invited'), invitees?.invited),
     ...(past ? ofPast : ofUpcoming),
-    ...unlessZero(t('left over'), leftOver),
+    ...unlessZero(t('{count, plural, one {topic left over} other {topics left over}}', { count: leftOver }), leftOver),
   ]
   return (
     <dl className="flex flex-wrap gap-x-6 gap-y-3">

@@ -191,7 +191,7 @@ function RsvpCardBody({
       {undo ? (
         <UndoCancelForm event={event} undo={undo} act={member.acts.undo} />
       ) : (
-        <MemberRsvp event={event} member={member} full={full} draft={draft} />
+        <MemberRsvp event={event} board={board} member={member} full={full} draft={draft} />
       )}
     </div>
   )
@@ -199,11 +199,13 @@ function RsvpCardBody({
 
 function MemberRsvp({
   event,
+  board,
   member: { name, acts, subscribed, nameChoice, link, roles },
   full,
   draft,
 }: {
   event: EventPageView
+  board: BoardState
   member: NonNullable<RsvpCardProps['member']>
   full: boolean
   draft: Draft | null
@@ -271,7 +273,11 @@ function MemberRsvp({
         />
       ) : null}
       <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
-      <p className="text-fine text-muted">{t('We’ll email you the details. Got a topic? Add it on the board.')}</p>
+      <p className="text-fine text-muted">
+        {board?.stage === 'closed'
+          ? t('We’ll email you the details.')
+          : t('We’ll email you the details. Got a topic? Add it on the board.')}
+      </p>
     </form>
   )
 }

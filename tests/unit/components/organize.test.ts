@@ -35,7 +35,8 @@ it('shows an event’s numbers before and after it', () => {
   expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
     'invited 300 going 12 of 20 can’t make it 8 no answer 280 topics 6',
   )
-  expect(shown({ past: false, topics: 0, leftOver: 2 })).toBe('going 12 of 20 left over 2')
+  expect(shown({ past: false, topics: 0, leftOver: 2 })).toBe('going 12 of 20 topics left over 2')
+  expect(shown({ past: false, topics: 0, leftOver: 1 })).toBe('going 12 of 20 topic left over 1')
   const invitees = { invited: 0, declined: 0, unanswered: 0 }
   expect(shown({ past: false, topics: 0, invitees, event: { ...event, going: 0 } })).toBe('going 0 of 20')
   const pool = { going: 6, capacity: 6, waiting: 0, offered: 0 }

@@ -90,3 +90,11 @@ it('offers Share to a guest with a seat, while others can still RSVP', () => {
   expect(offersShare({ event: { ...going, rsvpsClosed: true } })).toBe(false)
   expect(offersShare({ event: { ...event, mine: { state: 'waitlisted' } } })).toBe(false)
 })
+
+it('asks a member for a topic unless the board is closed', () => {
+  const withBoard = (stage: string) => shown({ board: { stage } as RsvpCardProps['board'] })
+
+  expect(shown({ board: null })).toContain('Got a topic?')
+  expect(withBoard('before')).toContain('Got a topic?')
+  expect(withBoard('closed')).toContain('We’ll email you the details.</p>')
+})
