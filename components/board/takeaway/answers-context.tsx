@@ -4,6 +4,7 @@ import { createContext, type ReactNode, use, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { draftOwnerOf } from '#components/board/parts/use-draft.ts'
 import { useOnStartOver } from '#components/board/parts/use-on-start-over.ts'
+import { noteDraftName } from '#components/board/topics/use-note-draft.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#domains/board/model/state'
 import { hasRun } from '#domains/board/rules/going-back'
@@ -50,9 +51,10 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
     storeTabDraft(draftKey(who, answerKey(boardId, questionId)), text)
   }
 
-  // The real meeting must not begin with a rehearsal's unsent answers.
+  // The real meeting must not begin with a rehearsal's unsent answers, or its unsent note.
   useOnStartOver(() => {
     for (const questionId of Object.keys(drafts)) setDraft(questionId, '')
+    storeTabDraft(draftKey(who, noteDraftName(boardId)), '')
     setFocusedId(null)
     announcedIds.clear()
   })

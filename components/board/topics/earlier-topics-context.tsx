@@ -1,6 +1,6 @@
 'use client'
 
-import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
+import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { fetchEarlierTopics } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { authorsAreHidden } from '#domains/board/model/state'
@@ -28,7 +28,7 @@ type Props = { first?: Earlier | undefined; children: ReactNode }
 
 /**
  * Provides the topics of earlier boards. It refetches them when `reload` is called, when this board gets a carried-over
- * topic that is not among them, and when the viewer gains or loses the right to see authors.
+ * topic that is not among them, when the board reopens, and when the viewer gains or loses the right to see authors.
  */
 export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Props): ReactNode {
   const { boardId, practice } = useBoardLive()
@@ -55,6 +55,18 @@ export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Pro
     setReadAs(maySeeNames)
     reload()
   }, [maySeeNames, loadedWithNames, reload])
+  useOnReopening(reload)
   const known = useMemo(() => ({ waiting: earlier.waiting, origins, reload }), [earlier, origins, reload])
   return <EarlierContext value={known}>{children}</EarlierContext>
+}
+
+/** A page that was loaded while its board was closed has no waiting topics. */
+function useOnReopening(reload: () => void): void {
+  const isClosed = useBoard(({ view }) => view.stage === 'closed')
+  const wasClosed = useRef(isClosed)
+
+  useEffect(() => {
+    if (wasClosed.current && !isClosed) reload()
+    wasClosed.current = isClosed
+  }, [isClosed, reload])
 }

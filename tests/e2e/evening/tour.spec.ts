@@ -135,6 +135,7 @@ async function moderate() {
   await answerField(visitor).fill(answer)
   await press(visitor, 'Add')
   await expectToRead(listener, answer)
+  await listener.getByLabel(/^Add a note to/).fill('Never sent')
 }
 
 async function closeBoard() {
@@ -176,26 +177,26 @@ async function publishNotes() {
 }
 
 async function startOver() {
-  const openDialog = async () => {
-    await organizer.goto(listener.url())
-    await press(organizer, `${fromTour('Start over')}…`)
-  }
   const dialog = organizer.getByRole('dialog')
 
-  await openDialog()
+  await organizer.goto(listener.url())
+  await press(organizer, `${fromTour('Start over')}…`)
   await press(dialog, 'Edit notes')
   await press(organizer, fromTour('Save and unpublish'))
   await expectToRead(organizer, 'Unpublished.')
 
-  await openDialog()
+  await press(organizer, fromTour('Open the board'))
+  await press(organizer, 'Start over…')
   await expect(dialog).toContainText('We’ll delete 4 notes by 3 people. This can’t be undone.')
   await untilSaved(organizer, () => press(dialog, 'Start over'))
   await expect(button(listener, `Vote for ${queues}`)).toBeVisible()
+  for (const text of ['From earlier events', 'Open actions']) await expectToRead(organizer, text)
 }
 
 async function runFourTopics() {
   await untilSaved(organizer, () => press(organizer, 'Start voting'))
   await press(organizer, 'Start the discussion')
+  await expect(listener.getByLabel(/^Add a note to/)).toHaveValue('')
 
   const running = organizer.locator('.stage-note', { hasText: 'Discussing now' }).getByRole('heading').last()
   const titles: string[] = []

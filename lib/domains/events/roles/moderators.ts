@@ -142,7 +142,7 @@ function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBl
     practiceLine(),
     {
       text: t('Wondering who’ll be there?'),
-      links: [{ label: t('See who’s going'), url: url + paths.organizeEvent(event.id) }],
+      links: [{ label: t('See who’s going'), url: url + paths.organizeGuests(event.id) }],
     },
   ]
 }

@@ -332,7 +332,7 @@ export const recordSchemas = {
     formerKeys: z.array(text),
     /** The normalized URLs and titles of the resources that were merged into this one. */
     mergedKeys: z.array(text).default([]),
-    /** The day on which someone added it singly, and not by an import. */
+    /** The day on which someone added it by hand or API, and not by an import. */
     addedDay: day.nullable().default(null),
     createdAt: instant,
   }),

@@ -6,6 +6,7 @@ import { Board } from '#components/board/board.tsx'
 import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.tsx'
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
 import { readClaim } from '#domains/board/context/guest-cookie'
+import type { Stage } from '#domains/board/model/state'
 import { getBoard, getGuestNameToMerge, getSeatOnBoard } from '#domains/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#domains/board/queries-carry-over'
 import { getMyMeetingLinkPath } from '#domains/events/meeting-links/meeting-links'
@@ -90,14 +91,15 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   }
   const { idea, all, said, draft } = await searchParams
   const [site, cookies] = await Promise.all([currentSite(), currentCookies()])
+  const loadsForChoosing = isOpenOrAhead(view, event, now)
   const [earlier, frequent, callUrl, joinPath, whatIsNext, formDraft, actions] = await Promise.all([
     getEarlierTopicsForLoadedBoard(claim, event.id, { ...view, kind }),
-    view.proposing ? getFrequentTopics(event.id) : [],
+    loadsForChoosing ? getFrequentTopics(event.id) : [],
     getMeetingUrl(actor, event.id),
     getMyMeetingLinkPath(actor, event),
     loadNextForBoard(actor, cookies, event, site.hourCycle),
     currentFormDraft('notes-request', draft),
-    view.stage === 'closed' ? [] : getActionsForBoard(event),
+    loadsForChoosing ? getActionsForBoard(event) : [],
   ])
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   const { slug, title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode } = event
@@ -137,4 +139,9 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
       whole={all !== undefined}
     />
   )
+}
+
+/** A board that was closed before its event will open again, perhaps while this page shows it. */
+function isOpenOrAhead({ stage }: { stage: Stage }, { startsAt }: { startsAt: string }, now: number): boolean {
+  return stage !== 'closed' || now < Date.parse(startsAt)
 }

@@ -13,6 +13,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getThankYouRecipientCount } from '#domains/events/reminders/queries'
+import { meetingOpensAt } from '#domains/events/rules-meeting-time'
 import { isPast } from '#domains/events/view'
 import { getBoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { getTextHistory } from '#domains/notes/editing/autosave-and-history'
@@ -54,6 +55,7 @@ export default async function EditNotesPage({
   const { done, at } = await searchParams
   const membersOnly = isMembersOnly(await currentSite())
   const confirmation = confirmationOf(done, membersOnly)
+  const isRehearsal = notes !== null && new Date() < meetingOpensAt(event)
   return (
     <Page>
       {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
@@ -73,6 +75,11 @@ export default async function EditNotesPage({
             {notes ? (
               <ButtonLink href={paths.notes(event.slug)} variant="secondary" size="small">
                 {notes.status === 'published' ? t('View published notes') : t('View draft')}
+              </ButtonLink>
+            ) : null}
+            {isRehearsal ? (
+              <ButtonLink href={paths.board(event.slug)} variant="secondary" size="small">
+                {t('Open the board')}
               </ButtonLink>
             ) : null}
             <ButtonLink
