@@ -317,6 +317,22 @@ test('a discussed topic goes back to the list, gets a new title there, and a ski
   await expect(page.getByRole('button', { name: /^Undo: You parked the topic/ })).toBeVisible()
 })
 
+test('a note that wasn’t sent in a rehearsal is gone after Start over', async ({ page, board }) => {
+  await postponeMeeting(board.id)
+  await board.discuss()
+  await board.open('guest')
+  const field = page.getByLabel(/^Add a note to/)
+  await field.fill('Never sent')
+
+  await board.moderate({ type: 'start-over' })
+  await expect(topicField(page)).toBeVisible()
+  await board.setPhase('discussing')
+  await board.moderate({ type: 'start-topic', topicId: board.nextId })
+
+  await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Naps/)
+  await expect(field).toHaveValue('')
+})
+
 /** Pastes and sends a text that is over the field's limit. */
 async function expectKeptWhole(field: Locator, limit: number): Promise<void> {
   const text = 'x'.repeat(limit + 7)

@@ -135,7 +135,6 @@ async function moderate() {
   await answerField(visitor).fill(answer)
   await press(visitor, 'Add')
   await expectToRead(listener, answer)
-  await listener.getByLabel(/^Add a note to/).fill('Never sent')
 }
 
 async function closeBoard() {
@@ -196,7 +195,6 @@ async function startOver() {
 async function runFourTopics() {
   await untilSaved(organizer, () => press(organizer, 'Start voting'))
   await press(organizer, 'Start the discussion')
-  await expect(listener.getByLabel(/^Add a note to/)).toHaveValue('')
 
   const running = organizer.locator('.stage-note', { hasText: 'Discussing now' }).getByRole('heading').last()
   const titles: string[] = []
