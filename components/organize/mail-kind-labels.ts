@@ -16,6 +16,7 @@ const mailKindLabels = perLanguage(
     'rsvp-confirmed': t('Calendar invite'),
     'series-booked': t('A seat every time'),
     'regular-ended': t('Still want a seat every time?'),
+    'regular-unsubscribed': t('We’ve stopped saving you seats'),
     'rsvp-waitlisted': t('On the waitlist'),
     'rsvp-seated': t('Seat from the waitlist'),
     'seat-offered': t('Offer of a seat'),

@@ -48,10 +48,17 @@ export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
           FOR UPDATE SKIP LOCKED)`
 }
 
-/** Gives a running job one more attempt, unless it is too old. Returns whether it did. */
-export async function addAttemptToJob(tx: Tx, key: string, { maxAgeMs }: { maxAgeMs: number }): Promise<boolean> {
+/**
+ * Lowers a running job's count of attempts to `attempts`, so that its pauses stop growing and it doesn't run out of them.
+ * Does nothing, and returns false, if the job is too old.
+ */
+export async function capAttemptsOfJob(
+  tx: Tx,
+  key: string,
+  { attempts, maxAgeMs }: { attempts: number; maxAgeMs: number },
+): Promise<boolean> {
   const count = await tx.$executeRaw`
-    UPDATE graphile_worker._private_jobs SET max_attempts = attempts + 1
+    UPDATE graphile_worker._private_jobs SET attempts = least(attempts, ${attempts}::int)
      WHERE key = ${key} AND created_at > now() - make_interval(secs => ${maxAgeMs / 1000})`
   return count > 0
 }

@@ -1,7 +1,7 @@
 import { guestSetCookieHeaderOf } from '#domains/board/context/guest-cookie'
 import type { Board, Id } from '#domains/board/model/state'
 import { readBoard } from '#domains/board/store/read'
-import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'

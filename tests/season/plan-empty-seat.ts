@@ -7,7 +7,7 @@ import { moveServer } from '#tests/season/steps-restore'
 import * as time from '#tests/season/steps-time'
 import { names } from '#tests/season/world'
 
-const [absent, present, waiting] = names
+const [absent, present, waiting, host] = names
 
 /** A regular leaves their seat empty twice while a subscriber waits. Random steps hardly ever lead to that. */
 export const emptySeatPlans: fc.Arbitrary<Plan> = fc.record({
@@ -17,6 +17,7 @@ export const emptySeatPlans: fc.Arbitrary<Plan> = fc.record({
     seat.becomeRegular(absent),
     seat.becomeRegular(present),
     seat.rsvpToNext(waiting),
+    seat.hostFromWaitlist(host),
     time.meetingStarts,
     atLatest(inOrder(seat.come(present), seat.expectAfterHours(25, absent, 'still'), notes.publish)),
     seat.rsvpFromNotes(waiting),
@@ -32,5 +33,8 @@ export const emptySeatPlans: fc.Arbitrary<Plan> = fc.record({
         seat.expectAfterHours(64, absent, 'still'),
       ),
     ),
+    seat.unsubscribeInApp(present),
+    seat.rejoin(present, 'regular-unsubscribed'),
+    seat.stopBeingRegular(absent),
   ),
 })

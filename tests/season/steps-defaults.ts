@@ -1,7 +1,7 @@
-import { createBoardIfMissing } from '#domains/events/store-create-board'
 import { saveSiteSettings } from '#domains/site/commands'
 import { getSite } from '#domains/site/queries'
 import { siteSettings } from '#domains/site/schema'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { db } from '#lib/db/client'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'

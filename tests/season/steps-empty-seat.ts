@@ -1,13 +1,19 @@
 import { POST as rejoinRoute } from '#app/api/rejoin-series/[token]/route'
 import { checkIn } from '#domains/events/check-in/commands'
-import { setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { volunteerForRole } from '#domains/events/roles/commands'
+import { assignRole } from '#domains/events/roles/commands-assign'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import { acceptInvitation } from '#domains/events/rsvp/invitation'
+import { regularSeatsWithEmail } from '#domains/events/rsvp/unsubscribe-regular'
+import { unsubscribe } from '#domains/people/subscriptions/commands'
+import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
+import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { meetingOf, recordCheckIn } from '#tests/season/meetings'
-import { type Scene, step } from '#tests/season/step'
+import { type Scene, settle, step } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
 import { checkRegular } from '#tests/season/steps-regulars'
 import { waitUntil } from '#tests/season/steps-time'
@@ -57,7 +63,31 @@ export const expectAfterHours = (hours: number, name: Name, is: 'still' | 'no lo
     return ok(await checkRegular(world, person, is === 'still', 'Being a regular ends a day after two empty seats'))
   })
 
-export const rejoin = (name: Name) =>
+export const rejoin = (name: Name, kind = 'regular-ended') =>
   stepAbout(name, 'PERSON presses the button in the email to former regulars', ({ world, person }) =>
-    post(laptopOf(world, person), rejoinRoute, { token: tokenIn(person, 'regular-ended', 'rejoin-series') }),
+    post(laptopOf(world, person), rejoinRoute, { token: tokenIn(person, kind, 'rejoin-series') }),
   )
+
+export const unsubscribeInApp = (name: Name) =>
+  stepAbout(name, 'PERSON presses Unsubscribe in their email app', async ({ person }) => {
+    const { id } = await db().subscription.findUniqueOrThrow({ where: { email: person.email } })
+    person.unsubscribed = true
+    return unsubscribe(makeUnsubscribeToken(id), regularSeatsWithEmail)
+  })
+
+export const stopBeingRegular = (name: Name) =>
+  stepAbout(name, 'PERSON turns off Count me in by default', ({ world, person }) =>
+    setOwnRegularStatus(person, world.seriesId, 'off'),
+  )
+
+export const hostFromWaitlist = (name: Name) =>
+  stepAbout(name, 'PERSON offers to host the next event, and is accepted', async ({ world, person }) => {
+    const eventId = world.events.find((event) => !isOver(event))?.id ?? ''
+    valued(await volunteerForRole(person, eventId, 'host'))
+    await settle(world)
+
+    world.mayExceedLimit = person.id
+    const accepted = await assignRole(world.organizer, eventId, { role: 'host', email: person.email, claimed: true })
+    if (valued(accepted) !== 'seated') throw new Breach('An accepted host gets a seat', name)
+    return accepted
+  })

@@ -274,9 +274,10 @@ export const tidySubscribers = step('Former subscribers are removed from the lis
 
 const role = fc.constantFrom('moderator', 'speaker', 'host')
 
-export const giveRole = step('PERSON gets a role at EVENT', { role }, ({ world, person, event }, { role }) =>
-  assignRole(world.organizer, event.id, { role, email: person.email }),
-)
+export const giveRole = step('PERSON gets a role at EVENT', { role }, ({ world, person, event }, { role }) => {
+  if (role === 'host') world.mayExceedLimit = person.id
+  return assignRole(world.organizer, event.id, { role, email: person.email })
+})
 
 const takeRole = step('The first helper at EVENT loses a role', { role }, async ({ world, event }, { role }) => {
   const person = world.people.find(({ id }) => event.helpers.includes(id))

@@ -46,7 +46,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
         key={event?.id}
         eventId={event?.id}
         separateSeats={event?.separateSeats ?? false}
-        backlog={await getListBacklog()}
+        backlog={await getListBacklog(event)}
         rsvpsCloseAt={event && upcomingRsvpCloseOf(event, new Date())}
         timeZone={timeZone}
         zones={[...new Set([timeZone, ...zoneOptions().map(({ value }) => value)])]}

@@ -19,11 +19,20 @@ type EventRolesProps = {
   invited: readonly string[]
   /** How many more people the event needs for each role. */
   open: Parameters<typeof openRolesPhrase>[0]
+  /** By person id: how many seats a waitlisted host gets by being accepted. */
+  seatsForHosts?: Readonly<Record<string, number>>
   actions: { assign: FormAction; remove: FormAction; uninvite: FormAction } | null
 }
 
 /** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
-export function EventRoles({ eventId, people, invited, open, actions }: EventRolesProps): ReactNode {
+export function EventRoles({
+  eventId,
+  people,
+  invited,
+  open,
+  seatsForHosts = {},
+  actions,
+}: EventRolesProps): ReactNode {
   const needed = openRolesPhrase(open)
   return (
     <div className="grid max-w-[36rem] gap-8">
@@ -37,7 +46,14 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
               name={guestDisplayName(person)}
               detail={roleHolderDetails(person)}
             >
-              {actions ? <RoleButtons eventId={eventId} person={person} actions={actions} /> : null}
+              {actions ? (
+                <RoleButtons
+                  eventId={eventId}
+                  person={person}
+                  seats={seatsForHosts[person.personId]}
+                  actions={actions}
+                />
+              ) : null}
             </RoleHolderRow>
           ))}
           {invited.map((email) => (
@@ -90,9 +106,14 @@ function RoleHolderRow({ name, detail, children }: { name: string; detail: strin
   )
 }
 
-type RoleButtonsProps = { eventId: string; person: RoleHolderView; actions: { assign: FormAction; remove: FormAction } }
+type RoleButtonsProps = {
+  eventId: string
+  person: RoleHolderView
+  seats: number | undefined
+  actions: { assign: FormAction; remove: FormAction }
+}
 
-function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode {
+function RoleButtons({ eventId, person, seats, actions }: RoleButtonsProps): ReactNode {
   const { role, personId, email, waits } = person
   return (
     <span className="flex flex-wrap gap-2">
@@ -102,12 +123,7 @@ function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode 
           fields={{ id: eventId, email: email ?? '', role, claimed: 'on' }}
           className="grid gap-2"
         >
-          <SubmitButton size="small">
-            {tRich('Accept <hidden>{name}</hidden>', {
-              name: guestDisplayName(person),
-              hidden: <span className="sr-only" />,
-            })}
-          </SubmitButton>
+          <AcceptButton name={guestDisplayName(person)} seats={role === 'host' ? seats : undefined} />
         </SingleButtonForm>
       ) : null}
       <RemoveRoleButton
@@ -118,6 +134,27 @@ function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode 
         waits={waits}
       />
     </span>
+  )
+}
+
+/** Asks first if accepting also gives `seats`. */
+function AcceptButton({ name, seats }: { name: string; seats: number | undefined }): ReactNode {
+  const label = tRich('Accept <hidden>{name}</hidden>', { name, hidden: <span className="sr-only" /> })
+  if (!seats) return <SubmitButton size="small">{label}</SubmitButton>
+
+  return (
+    <ConfirmButton
+      variant="primary"
+      size="small"
+      question={t('Accept {name} as a host?', { name })}
+      text={t(
+        'They’re on the waitlist, so they also get {count, plural, one {a seat} other {# seats}}, even if that goes over the limit.',
+        { count: seats },
+      )}
+      yes={t('Accept and give seat')}
+    >
+      {label}
+    </ConfirmButton>
   )
 }
 

@@ -19,7 +19,7 @@ import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
 import { undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
-import { seatsOpenedUpText, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
+import { seatsOpenedUpText, unansweredOfferText, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
@@ -266,7 +266,7 @@ function heldTopicText(title: string | null, state: RsvpLinkView['state']): Reac
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }
 
 /** The form to accept a seat that is free, or held for a waitlisted guest until a deadline. */
-function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferProps): ReactNode {
+function SeatOffer({ token, event: { mine, startsAt, timeZone }, readerZone }: SeatOfferProps): ReactNode {
   if (!mine) return null
 
   const { offeredUntil, plusOnes, wanted } = mine
@@ -278,7 +278,10 @@ function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferPr
             {tRich('Accept by {deadline}.', {
               deadline: <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />,
             })}{' '}
-            {wanted ? t('If you don’t, you keep the seat you have.') : t('After that, it goes to the next person.')}
+            {unansweredOfferText(new Date(startsAt), {
+              offeredUntil: new Date(offeredUntil),
+              isSwitch: Boolean(wanted),
+            })}
           </>
         ) : null}
       </Notice>

@@ -64,6 +64,10 @@ async function waitForNewVersion(
     if (site && site.signature !== before.signature) return
     const isNewAlive = children.some((pid) => pid !== pidOf(before.signature))
     hasStarted ||= isNewAlive || successors > earlier
+    if (isNewAlive && Date.now() > end)
+      throw new Refusal(
+        'The new version is still starting, and takes over once it is ready. Watch the output of the running site.',
+      )
     if ((hasStarted && !isNewAlive) || Date.now() > end) break
     await wait(POLL_MS)
   }

@@ -2,7 +2,7 @@ import type { Id, Privacy } from '#domains/board/model/state'
 import { commandHashOf } from '#domains/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
 import { lockEvent } from '#domains/events/store'
-import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { db, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 

@@ -1,7 +1,7 @@
 import { type InheritedPrivacy, stricterPrivacyOf } from '#domains/site/rules-inherited-privacy'
 import { readBoardDefaults } from '#domains/site/store'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import type { Tx } from '#lib/db/client'
-import { createBoardIfMissing } from './store-create-board.ts'
 
 /** The privacy that a copy of an event inherits. Null if there is no such event. */
 export async function readPrivacyOfEvent(tx: Tx, id: string): Promise<InheritedPrivacy | null> {

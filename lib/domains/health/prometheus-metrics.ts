@@ -59,8 +59,8 @@ async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
 /** How many emails of the last 24 hours are in each state. An email that waits for the daily limit counts once it is released. */
 async function countRecentEmailsByState(): Promise<Record<string, number>> {
   const [counts = {}] = await db().$queryRaw<Record<string, number>[]>`
-    SELECT count(*) FILTER (WHERE num_nonnulls("sentAt", "failedAt", "droppedAt") = 0)::int AS "waiting",
+    SELECT count(*) FILTER (WHERE mail_is_waiting("OutgoingMail"))::int AS "waiting",
            count("sentAt")::int AS "sent", count("failedAt")::int AS "failed", count("droppedAt")::int AS "dropped"
-      FROM "OutgoingMail" WHERE NOT "isHeld" AND coalesce("releasedAt", "createdAt") > now() - interval '24 hours'`
+      FROM "OutgoingMail" WHERE NOT "isHeld" AND mail_queued_at("OutgoingMail") > now() - interval '24 hours'`
   return counts
 }

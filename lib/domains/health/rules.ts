@@ -1,4 +1,9 @@
-import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#domains/mail/rules-delivery-failures'
+import {
+  type DeliveryCause,
+  isServerWideFailure,
+  type MailSetting,
+  manyRecipients,
+} from '#domains/mail/rules-delivery-failures'
 import { hourMs, minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
@@ -61,8 +66,6 @@ export type HealthFacts = {
 const maxWaitMs = 5 * minuteMs
 /** The age in ms at which a backup is overdue: a day, plus slack for backups that a nightly timer starts. */
 export const maxBackupAgeMs = 27 * hourMs
-/** Once this many recipients are refused, the mail server counts as faulty. One or two may be bad addresses. */
-const manyRecipients = 3
 
 /** The number of free bytes below which a disk counts as almost full: a tenth of its size, but at most 1 GB. */
 export function lowDiskThreshold(total: number): number {

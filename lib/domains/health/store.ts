@@ -44,9 +44,9 @@ export function readMailFailureGroups(): Promise<MailFailureGroup[]> {
            min("errorResponse") AS "response",
            count(DISTINCT "recipient") FILTER (WHERE queued.at > coalesce((SELECT at FROM sent), '-infinity'))::int AS "recipients",
            (SELECT at FROM sent) AS "lastSentAt"
-      FROM "OutgoingMail", LATERAL (SELECT coalesce("releasedAt", "createdAt") AS at) queued
+      FROM "OutgoingMail", LATERAL (SELECT mail_queued_at("OutgoingMail") AS at) queued
      WHERE "id" = ANY(ARRAY(${Prisma.raw(attemptedMailIdsSql)}))
-       AND "lastError" IS NOT NULL AND num_nonnulls("sentAt", "failedAt", "droppedAt") = 0
+       AND "lastError" IS NOT NULL AND mail_is_waiting("OutgoingMail")
      GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")
      ORDER BY count(*) DESC, "reason"`
 }

@@ -22,6 +22,7 @@ import {
 } from './rules-daily-limit.ts'
 import {
   countDailyMails,
+  countHeldMailsBefore,
   holdQueuedListMails,
   listNextHeldMails,
   lockHeldMails,
@@ -102,10 +103,21 @@ export async function getShouldAskForLimit(actor: Actor): Promise<boolean> {
   return (await db().subscription.count({ where: { endedAt: null } })) > maxSubscribersWithoutAsking
 }
 
-/** For a form that makes its own forecast. The caller must have checked that the reader is an organizer. */
-export const getListBacklog = (): Promise<ListBacklog | null> => readListBacklog(db())
+/**
+ * What new emails would wait behind, for a forecast. The caller must have checked that the reader is an organizer.
+ * @param event - the one that they are about. If it is upcoming, `held` counts only the emails that go first.
+ */
+export async function getListBacklog(event?: { startsAt: Date } | null): Promise<ListBacklog | null> {
+  const backlog = await readListBacklog(db())
+  if (!backlog || !event || event.startsAt <= backlog.now) return backlog
+
+  return { ...backlog, held: await countHeldMailsBefore(db(), event.startsAt) }
+}
 
 /** Null if none of these emails would wait. The caller must have checked that the reader is an organizer. */
-export async function getSendingForecast(planned: PlannedMails): Promise<SendingForecast | null> {
-  return forecastSending(await getListBacklog(), planned)
+export async function getSendingForecast(
+  planned: PlannedMails,
+  event?: { startsAt: Date } | null,
+): Promise<SendingForecast | null> {
+  return forecastSending(await getListBacklog(event), planned)
 }

@@ -78,6 +78,8 @@ export type MailPayloads = {
   /** Tells someone that a link of theirs made them a regular, and lets them undo it. */
   'series-booked': { seriesId: string; personId: string; bookedAt: string }
   'regular-ended': { seriesId: string; personId: string }
+  /** After an email app's one-click unsubscribe. */
+  'regular-unsubscribed': { seriesIds: string[]; personId: string }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
   /** Reminds an event's organizers and role holders without a seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }

@@ -4,13 +4,10 @@ import { Prisma } from '#lib/db/generated/client'
 import { attemptedMailIdsSql } from '#lib/db/job-queue-sql'
 import { env } from '#lib/env'
 import type { MailKind } from './payload-and-template-types.ts'
-import { type DeliveryCause, isServerWideFailure } from './rules-delivery-failures.ts'
+import { type DeliveryCause, isServerWideFailure, manyRecipients } from './rules-delivery-failures.ts'
 import { mailKindsWith } from './rules-kind-traits.ts'
 
 type Refusals = { cause: DeliveryCause; command: string | null; recipients: number }
-
-/** A refusal without a clear cause is the server's fault once it has met this many addresses. */
-const manyRecipients = 3
 
 /** Whether the server in MAIL_URL fails: it didn't take an email that still waits, nor any newer one. */
 export async function getIsMainMailServerFailing(): Promise<boolean> {
@@ -26,8 +23,6 @@ function isFaultOfServer({ cause, command, recipients }: Refusals): boolean {
   return isUnclear && recipients >= manyRecipients
 }
 
-const queuedAt = Prisma.sql`coalesce("releasedAt", "createdAt")`
-
 /** Starts from the failed jobs, so that a healthy site reads hardly any emails. */
 async function readLatestRefusals(): Promise<Refusals[]> {
   // These go only to known addresses. If their failure counted at once, the form's answer would tell which are known.
@@ -37,13 +32,13 @@ async function readLatestRefusals(): Promise<Refusals[]> {
 
   return db().$queryRaw<Refusals[]>`
     WITH refused AS MATERIALIZED (
-      SELECT "errorCause", "errorCommand", "recipient", ${queuedAt} AS "queuedAt" FROM "OutgoingMail"
+      SELECT "errorCause", "errorCommand", "recipient", mail_queued_at("OutgoingMail") AS "queuedAt" FROM "OutgoingMail"
        WHERE "id" = ANY(ARRAY(${Prisma.raw(attemptedMailIdsSql)}))
-         AND "errorSetting" = 'MAIL_URL' AND num_nonnulls("sentAt", "failedAt", "droppedAt") = 0
+         AND "errorSetting" = 'MAIL_URL' AND mail_is_waiting("OutgoingMail")
          AND ("kind" <> ALL(${onlyToKnown}::text[]) OR "createdAt" < now() - interval '5 minutes'))
     SELECT "errorCause" AS "cause", "errorCommand" AS "command", count(DISTINCT "recipient")::int AS "recipients"
       FROM refused
-     WHERE "queuedAt" >= (SELECT coalesce(max(${queuedAt}), '-infinity') FROM "OutgoingMail"
+     WHERE "queuedAt" >= (SELECT coalesce(max(mail_queued_at("OutgoingMail")), '-infinity') FROM "OutgoingMail"
                             WHERE "sentAt" IS NOT NULL AND (${tookMainServer}))
      GROUP BY "errorCause", "errorCommand"`
 }

@@ -128,7 +128,7 @@ async function countRetryingMails(): Promise<(RetryingMails & MailErrorColumns)[
     SELECT count(*)::int AS count, min("lastError") AS reason,
            "errorCause", "errorSetting", "errorCommand", min("errorResponse") AS "errorResponse"
       FROM "OutgoingMail"
-     WHERE "lastError" IS NOT NULL AND "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL
+     WHERE "lastError" IS NOT NULL AND mail_is_waiting("OutgoingMail")
      GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")
      ORDER BY count(*) DESC, reason LIMIT 5`
 }

@@ -60,7 +60,7 @@ const noLogin = /authentication (?:is )?(?:required|needed)|not authenticated|mu
 /** Matches Microsoft 365's responses when password sign-in is off. Its codes 5.7.30 and 5.7.139 are ambiguous. */
 const noPasswords =
   /basic authentication is (?:not supported|disabled)|SmtpClientAuthentication is disabled|security defaults|did not meet the criteria to be authenticated/i
-const quota = /quota|limit(?:s|ed)?\b|\brate\b|throttl|too many (?:e-?mails|mails|messages|requests)/i
+const quota = /quota|credits exceeded|limit(?:s|ed)?\b|\brate\b|throttl|too many (?:e-?mails|mails|messages|requests)/i
 const fullMailbox = /mailbox (?:is )?(?:full|over ?quota|quota|size)/i
 const aboutMessage = /\bsize\b|too (?:large|big|long)|virus/i
 const aboutSender = /relay|sender|send ?as|not (?:owned|verified|authorized)|permissions? to send/i
@@ -119,8 +119,8 @@ function signInCauseOf({ code, responseCode, response, isPermanent }: Refusal): 
   if (code === 'ENOAUTH') return 'login'
   if ((responseCode === 530 || responseCode === 538) && /TLS|encrypt/i.test(response)) return 'encryption'
   if (noPasswords.test(response)) return 'no-passwords'
-  // SendGrid refuses the sign-in itself when the plan is used up.
-  if (/credits exceeded/i.test(response)) return 'quota'
+  // SendGrid and Mailgun refuse the sign-in itself when a limit is used up.
+  if (code === 'EAUTH' && quota.test(response)) return 'quota'
   if (code === 'EAUTH') return isPermanent ? 'password' : 'busy'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   return null
@@ -160,6 +160,9 @@ export function isPermanentFailure(error: DeliveryError): boolean {
     ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))
   )
 }
+
+/** Once this many recipients are refused without a clear cause, the server counts as faulty. One or two may be bad addresses. */
+export const manyRecipients = 3
 
 /** Whether a failure affects all emails. A temporary failure at RCPT TO or DATA may affect only that one email. */
 export function isServerWideFailure(cause: DeliveryCause | null, command: string | null): boolean {
@@ -213,6 +216,7 @@ export const adviceByCause = perLanguage(
 export const failureSentences = {
   unknown: () => t('Unknown.'),
   changePassword: () => t('If you installed with deploy or setup, run sudo quorum setup to change the password.'),
+  newAccount: () => t('A new account may also need the provider’s approval before it can email everyone.'),
   invalidAddress: () => t('That isn’t a valid email address.'),
   refusedAt: (code: string, command: string) =>
     t('The mail server refused it with {code} at {command}.', { code, command }),
@@ -230,6 +234,8 @@ type CauseAndSetting = { errorCause: DeliveryCause; errorSetting: MailSetting }
 
 function adviceFor({ errorCause, errorSetting }: CauseAndSetting): string | undefined {
   const advice = adviceByCause()[errorCause]?.replaceAll('MAIL_URL', errorSetting)
+  if (errorCause === 'sender') return `${advice} ${failureSentences.newAccount()}`
+
   const isAskedBySetup = errorCause === 'password' && errorSetting === 'MAIL_URL'
 
   return isAskedBySetup ? `${advice} ${failureSentences.changePassword()}` : advice

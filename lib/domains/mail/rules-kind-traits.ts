@@ -51,6 +51,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'series-changed': [],
   'series-booked': [],
   'regular-ended': [],
+  'regular-unsubscribed': [],
   'event-reminder': [],
   'role-reminder': [],
   'organizer-invited': ['discarded-after-local-mode'],

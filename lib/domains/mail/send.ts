@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { mayJoin } from '#domains/people/person/membership'
 import { db, transaction } from '#lib/db/client'
-import { addAttemptToJob } from '#lib/db/job-queue-sql'
+import { capAttemptsOfJob } from '#lib/db/job-queue-sql'
 import { retryDuringOutage } from '#lib/db/outage'
 import { env } from '#lib/env'
 import { enqueueJob, retryJobsNow } from '#lib/jobs/queue'
@@ -13,6 +13,7 @@ import type { MailKind, MailTemplates, RenderedMail } from './payload-and-templa
 import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
 import {
+  type DeliveryCause,
   type DeliveryError,
   failureSentences,
   isPermanentFailure,
@@ -25,8 +26,11 @@ import { beginDeliveryAttempt, deleteMail, type MailToSend, recordAttemptResult,
 import { suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'
 
-/** A provider's daily quota can outlast the usual retries. */
-const quotaRetryMs = 2 * dayMs
+/** These usually end without anyone's help, so an email should leave soon afterward. */
+const temporaryCauses: readonly DeliveryCause[] = ['quota', 'busy', 'unreachable']
+
+/** The pause after the seventh attempt is 18 to 27 minutes. */
+const steadyRetries = { attempts: 7, maxAgeMs: 2 * dayMs }
 
 /**
  * The job `send-mail`: renders an email from current data and sends it, unless it was sent or dropped before. A temporary
@@ -83,11 +87,17 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, a
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
-/** Returns whether the job will run again. After a refusal for the quota, it adds an attempt if none is left. */
-async function ensureRetry(mailId: string, { errorCause }: MailFailure, { last }: Attempt): Promise<boolean> {
-  if (!last) return true
+/** Returns whether the job will run again. For `temporaryCauses`, it does so about every 20 minutes, for two days. */
+async function ensureRetry(
+  mailId: string,
+  { errorCause = 'unknown' }: MailFailure,
+  { attempt, last }: Attempt,
+): Promise<boolean> {
+  if (!temporaryCauses.includes(errorCause)) return !last
+  if (await capAttemptsOfJob(db(), `mail:${mailId}`, steadyRetries)) return true
 
-  return errorCause === 'quota' && addAttemptToJob(db(), `mail:${mailId}`, { maxAgeMs: quotaRetryMs })
+  // An email that is old only because the site was down still gets its first attempts.
+  return !last && attempt <= steadyRetries.attempts
 }
 
 /** Retries all waiting emails now, because the cause of their failure may be fixed. Never rejects. */

@@ -5,8 +5,6 @@ import { noFailure } from './store.ts'
 
 // SQL for the emails that the daily limit holds back. In each condition, `m` is the email.
 
-const isUnsent = Prisma.sql`num_nonnulls(m."sentAt", m."failedAt", m."droppedAt") = 0`
-
 const isHeld = Prisma.sql`(m."isHeld" AND m."droppedAt" IS NULL)`
 
 /** Until commit, no one else releases held emails, on any server. */
@@ -19,9 +17,10 @@ export async function pauseReleaseOfMails(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock_shared(hashtextextended('held-mails', 0))`
 }
 
-/** It will be dropped when its turn comes, unless its event is restored first. */
-const isOutdatedInvitation = Prisma.sql`(m."kind" = 'event-announced' AND m."payload"->>'eventId' NOT IN (
-  SELECT e."id"::text FROM "Event" e WHERE event_is_published_and_upcoming(e, now())))`
+/** It will be dropped when its turn comes, unless its event is restored or moved first. */
+const isOutdatedInvitation = Prisma.sql`(m."kind" = 'event-announced' AND NOT EXISTS (
+  SELECT FROM "Event" e WHERE e."id" = (m."payload"->>'eventId')::uuid AND event_is_published_and_upcoming(e, now())
+     AND e."startsAt" NOT BETWEEN m."createdAt" AND now()))`
 
 /** `sent` in the last 24 hours, including emails that bounced afterward. `queued` ones are about to be sent or retried. */
 export type DailyMailCounts = { sent: number; queued: number; held: number }
@@ -31,8 +30,8 @@ export async function countDailyMails(tx: Tx): Promise<DailyMailCounts> {
   const [counts] = await tx.$queryRaw<[DailyMailCounts]>`
     SELECT count(*) FILTER (WHERE m."sentAt" > now() - interval '24 hours'
              OR m."response" IS NOT NULL AND m."failedAt" > now() - interval '24 hours')::int AS "sent",
-           count(*) FILTER (WHERE ${isUnsent} AND NOT m."isHeld"
-             AND coalesce(m."releasedAt", m."createdAt") > now() - interval '3 days')::int AS "queued",
+           count(*) FILTER (WHERE mail_is_waiting(m) AND NOT m."isHeld"
+             AND mail_queued_at(m) > now() - interval '3 days')::int AS "queued",
            count(*) FILTER (WHERE ${isHeld} AND NOT ${isOutdatedInvitation})::int AS "held"
       FROM "OutgoingMail" m`
   return counts
@@ -43,21 +42,36 @@ const isCancellation = Prisma.sql`(m."payload" @> '{"news": "cancelled"}'
 
 const isChange = Prisma.sql`m."kind" IN ('invitation-changed', 'series-changed')`
 
+/** SQL for the start of the upcoming event that an invitation, a message or an import's request is about. Otherwise null. */
+const upcomingStart = Prisma.sql`(SELECT e."startsAt" FROM "Event" e
+  WHERE event_is_published(e) AND e."startsAt" > now() AND e."id" = CASE m."kind"
+    WHEN 'event-announced' THEN (m."payload"->>'eventId')::uuid
+    WHEN 'guest-message' THEN (SELECT "eventId" FROM "GuestMessage" WHERE "id" = (m."payload"->>'messageId')::uuid)
+    WHEN 'guest-asked' THEN (SELECT "eventId" FROM "RsvpRequest" WHERE "id" = (m."payload"->>'requestId')::uuid) END)`
+
 /** SQL for since when an email waits. All batches of one invitation or message count from the first. */
 const waitsSince = Prisma.sql`CASE WHEN m."kind" IN ('event-announced', 'guest-message')
   THEN min(m."createdAt") OVER (PARTITION BY m."kind", m."payload"->>'eventId', m."payload"->>'messageId')
   ELSE m."createdAt" END`
 
 /**
- * The ids of the next `count` held emails, or of all, in the order to send them: cancellations, other changes, then
- * the oldest. The recipients of one invitation or message are shuffled, so that the same people aren't last every time.
+ * The ids of the next `count` held emails, or of all, in the order to send them: cancellations, other changes, those
+ * about upcoming events by their start, then the oldest. The recipients of one invitation or message are shuffled,
+ * so that the same people aren't last every time.
  */
 export async function listNextHeldMails(tx: Tx, count: number | null): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT m."id" FROM "OutgoingMail" m WHERE ${isHeld}
-     ORDER BY ${isCancellation} DESC, ${isChange} DESC, ${waitsSince}, random()
+     ORDER BY ${isCancellation} DESC, ${isChange} DESC, ${upcomingStart}, ${waitsSince}, random()
      LIMIT ${count}`
   return rows.map(({ id }) => id)
+}
+
+/** How many held emails `listNextHeldMails` puts before a new one about an upcoming event with this start. */
+export async function countHeldMailsBefore(tx: Tx, startsAt: Date): Promise<number> {
+  const [{ count }] = await tx.$queryRaw<[{ count: number }]>`
+    SELECT count(*)::int FROM "OutgoingMail" m WHERE ${isHeld} AND (${isChange} OR ${upcomingStart} <= ${startsAt})`
+  return count
 }
 
 export async function markMailsReleased(tx: Tx, ids: readonly string[]): Promise<void> {
@@ -68,7 +82,7 @@ export async function markMailsReleased(tx: Tx, ids: readonly string[]): Promise
 /** Holds the emails to the list that already have a job, except those that are being sent at this moment. */
 export async function holdQueuedListMails(tx: Tx): Promise<void> {
   const queued = await tx.$queryRaw<{ key: string }[]>`
-    SELECT 'mail:' || m."id" AS "key" FROM "OutgoingMail" m WHERE m."isToList" AND NOT m."isHeld" AND ${isUnsent}`
+    SELECT 'mail:' || m."id" AS "key" FROM "OutgoingMail" m WHERE m."isToList" AND NOT m."isHeld" AND mail_is_waiting(m)`
   const keys = queued.map(({ key }) => key)
 
   const ids = (await deleteUnlockedJobs<{ mailId: string }>(tx, keys)).map(({ mailId }) => mailId)

@@ -78,7 +78,7 @@ export async function countMails(): Promise<MailCount[]> {
   return db().$queryRaw<MailCount[]>`
     SELECT "kind", count("sentAt")::int AS sent, count(*) FILTER (WHERE "failedAt" IS NOT NULL)::int AS failed,
       count(*) FILTER (WHERE "droppedAt" IS NOT NULL)::int AS dropped,
-      count(*) FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL)::int AS waiting
+      count(*) FILTER (WHERE mail_is_waiting("OutgoingMail"))::int AS waiting
     FROM "OutgoingMail" GROUP BY "kind" ORDER BY count(*) DESC, "kind"`
 }
 

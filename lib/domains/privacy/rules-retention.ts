@@ -23,7 +23,7 @@ const year = 365 * daySeconds
 /** An import's request is kept while its email waits. Sending that email renews `createdAt`. */
 const sinceEmailOf = (table: string) => `CASE WHEN NOT EXISTS (
   SELECT FROM "OutgoingMail" m WHERE m."recipient" = "${table}"."email" AND m."payload"->>'requestId' = "${table}"."id"::text
-     AND (m."isHeld" OR m."releasedAt" IS NOT NULL) AND num_nonnulls(m."sentAt", m."failedAt", m."droppedAt") = 0) THEN "createdAt" END`
+     AND (m."isHeld" OR m."releasedAt" IS NOT NULL) AND mail_is_waiting(m)) THEN "createdAt" END`
 
 /** All retention periods, the shortest first. */
 export const retentionRules: readonly RetentionRule[] = [
@@ -140,7 +140,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: tLater('so an organizer can help when an email doesn’t arrive'),
     seconds: 30 * daySeconds,
     table: 'OutgoingMail',
-    since: 'CASE WHEN "isHeld" THEN "droppedAt" ELSE coalesce("releasedAt", "createdAt") END',
+    since: 'CASE WHEN "isHeld" THEN "droppedAt" ELSE mail_queued_at("OutgoingMail") END',
   },
   {
     what: tLater(

@@ -1,7 +1,7 @@
-import { type BoardColumnName, boardSettingColumns, defaultBoard as unset } from '#domains/site/schema-board-defaults'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newShortCode } from '#lib/ids'
+import { type BoardColumnName, boardSettingColumns, defaultBoard as unset } from './schema-board-defaults.ts'
 
 /**
  * Creates an event's board, unless the event is missing, or is a draft and `byOrganizer` is false. The column defaults

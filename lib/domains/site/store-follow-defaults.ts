@@ -1,16 +1,21 @@
 import type { Tx } from '#lib/db/client'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { type DefaultsChange, differ, settingsAfterNewDefaults } from './rules-follow-defaults.ts'
+import { admitsNoMore } from './rules-inherited-privacy.ts'
+import { createBoardIfMissing } from './store-create-board.ts'
 
 /**
  * Lets upcoming boards without participants follow new defaults. A mere visit creates a board, and must not fix its
- * settings. The caller must hold the site's lock.
+ * settings. The caller must hold the site's lock, and save the new defaults afterward.
  */
 export async function applyDefaultsToUnusedBoards(tx: Tx, change: DefaultsChange): Promise<void> {
   if (!differ(change.before, change.after)) return
 
+  const upcomingIds = await lockUpcomingBoards(tx)
+  if (!admitsNoMore(change.before.admission, change.after.admission)) await createBoardsOfPublishedEvents(tx)
+
   const boards = await tx.board.findMany({
-    where: { id: { in: await lockUpcomingBoards(tx) }, stage: 'before', participants: { none: {} } },
+    where: { id: { in: upcomingIds }, stage: 'before', participants: { none: {} } },
     include: { event: { select: { chathamHouse: true, notesHidden: true } } },
   })
 
@@ -26,6 +31,14 @@ export async function applyDefaultsToUnusedBoards(tx: Tx, change: DefaultsChange
     await tx.board.update({ where: { id }, data: { ...columns, voting, version: { increment: 1 } } })
     await notify(tx, 'quorum_board', id)
   }
+}
+
+/** Gives them the old defaults, as an earlier visit would have. People can still join for a day after an event. */
+async function createBoardsOfPublishedEvents(tx: Tx): Promise<void> {
+  const events = await tx.$queryRaw<{ id: string }[]>`
+    SELECT e."id" FROM "Event" e WHERE event_is_public(e) AND e."overAt" > clock_timestamp() - interval '1 day' ORDER BY e."id"`
+
+  for (const { id } of events) await createBoardIfMissing(tx, id, false)
 }
 
 /** Locks upcoming events and then their boards, so that no one joins while the settings change. Returns their ids. */

@@ -9,7 +9,7 @@ import { getMessages } from '#domains/events/messages/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { importFile } from '#domains/import/run/commands'
 import { resendFailedMails } from '#domains/mail/commands'
-import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
+import { getDailyLimit, getListBacklog, setEmailsPerDay } from '#domains/mail/daily-limit'
 import { getToDos } from '#domains/organize/organizer-to-dos'
 import { purgeExpiredData } from '#domains/privacy/purge-expired-data'
 import { createSite } from '#domains/site/store'
@@ -348,5 +348,43 @@ describe('what organizers are told', () => {
     expect([await asks('production'), await asks('local')]).toEqual([true, false])
     await setLimit('no-limit')
     expect(await asks('production')).toBe(false)
+  })
+})
+
+describe('emails about upcoming events', () => {
+  it('go before older ones, by the event’s start, and the forecast counts only those that go first', async () => {
+    const [soon, next, later] = [await anEvent(timesIn(10)), await anEvent(timesIn(20)), await anEvent(timesIn(30))]
+    const ask = { consent: 'ask', source: 'Our form', message: 'Still there?' } as const
+    const listOf = (text: string) => ({ name: '', bytes: Buffer.from(text) })
+    await subscribers(1)
+    await setLimit(2)
+    valued(await importFile(null, listOf('ana@example.org\nbo@example.org'), ask))
+    await runDueJobs()
+    valued(await importFile(null, listOf('cy@example.org'), { ...ask, eventId: later.id }))
+    valued(await sendMessage(organizer, next.id, { subscribers: true }))
+    await announce(organizer, soon.id)
+
+    const backlogs = await Promise.all([timesIn(5), soon, next, later, null].map((event) => getListBacklog(event)))
+    expect(backlogs.map((backlog) => backlog?.held)).toEqual([0, 1, 2, 3, 4])
+
+    for (let days = 0; days < 4; days++) await passTime()
+    const sent = await db().outgoingMail.findMany({ where: { sentAt: { not: null } }, orderBy: { sentAt: 'asc' } })
+    expect(sent.map(({ kind }) => kind)).toEqual([
+      'subscriber-asked',
+      'event-announced',
+      'guest-message',
+      'guest-asked',
+      'subscriber-asked',
+    ])
+  })
+
+  it('invite no one once the event has started', async () => {
+    await inviteFive((await anEvent(timesIn(0.5))).id)
+
+    await passTime(12.1 * hour)
+    expect(await getDailyLimit(organizer)).toMatchObject({ held: 0 })
+    await setLimit('no-limit')
+
+    expect(await sentTo('event-announced')).toHaveLength(2)
   })
 })

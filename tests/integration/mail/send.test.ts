@@ -78,6 +78,9 @@ it.each([
   expect(await rowOf(mailId)).toMatchObject({ sentAt: expect.any(Date), failedAt: null, lastError: null })
 })
 
+const passTwoDays = () =>
+  db().$executeRaw`UPDATE graphile_worker._private_jobs SET created_at = now() - interval '49 hours'`
+
 it.each([
   ['the recipient for good', { recipient: '550 5.1.1 <ana@example.org> nobody here' }, false],
   ['the message for good', { message: '552 5.3.4 too large' }, false],
@@ -87,6 +90,7 @@ it.each([
   useSmtp()
   const mailId = await aMail()
   Object.assign(smtp.replies, reply)
+  if (last) await passTwoDays()
   await send(mailId, last)
   const failed = valued(await getFailedMails(await aMember('Olga', 'organizer'))).mails
   expect(failed).toMatchObject([{ id: mailId, kind: 'rsvp-request', recipient: 'ana@example.org' }])
@@ -98,7 +102,7 @@ it.each([
 it.each([
   [{ login: '535 5.7.8 Bad credentials' }, /didn’t accept our user name and password.*It said: 535 5\.7\.8 Bad/],
   [{ login: '550 5.7.30 Basic authentication is not supported' }, /^Microsoft 365 .* another provider\./],
-  [{ sender: '553 not yours' }, /Set MAIL_FROM to an address your account can send from/],
+  [{ sender: '553 not yours' }, /Set MAIL_FROM to an address your account can send from\. A new account may/],
   [{ sender: '550 5.4.5 Daily user sending limit exceeded' }, /sending limit of the mail account is used up/],
   [{ sender: '530 5.7.0 Must issue a STARTTLS command first' }, /use smtps:\/\/ for port 465/],
 ])('tells organizers what to fix while a mail waits: %j', async (reply, advice) => {
@@ -195,6 +199,7 @@ it('lists a mail as failed if no server responds to the last attempt', async () 
   useSmtp()
   const mailId = await aMail()
   await smtp.close()
+  await passTwoDays()
   await expect(send(mailId)).rejects.toThrow()
   await send(mailId, true)
   expect(await rowOf(mailId)).toMatchObject({

@@ -112,20 +112,38 @@ it('tries after a test email, but only if the server accepted it', async () => {
   expect(recipients()).toEqual(['olga', 'ana'])
 })
 
-it('tries for two days if the provider refuses for its quota', async () => {
-  smtp.replies.message = '550 You have reached your daily email sending quota.'
+it.each([
+  ['quota', '550 You have reached your daily email sending quota.'],
+  ['busy', '451 Try again later'],
+])('tries about every 20 minutes for two days if the cause is %s', async (errorCause, reply) => {
+  smtp.replies.message = reply
   const retryAfter = (hours: number) => db().$executeRaw`
     UPDATE graphile_worker._private_jobs SET run_at = now(), created_at = now() - make_interval(hours => ${hours})`
   await aMail('Ana', 11)
 
   await retryAfter(47)
   await aWorker()
-  await expect.poll(mailJobs).toEqual([{ attempts: 12, later: true }])
-  expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: null, errorCause: 'quota' })
+  await expect.poll(mailJobs).toEqual([{ attempts: 7, later: true }])
+  expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: null, errorCause })
+  expect(
+    await db().$queryRaw`SELECT run_at - now() BETWEEN '17 minutes' AND '28 minutes' AS soon FROM graphile_worker.jobs
+     WHERE task_identifier = 'send-mail'`,
+  ).toEqual([{ soon: true }])
 
   await retryAfter(49)
   await expect.poll(mailJobs).toEqual([])
   expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: expect.any(Date), attempts: 2 })
+})
+
+it('gives up after twelve tries with a wrong password', async () => {
+  smtp.replies.login = '535 wrong password'
+  await aMail('Ana', 11)
+  await db().$executeRaw`UPDATE graphile_worker._private_jobs SET run_at = now()`
+
+  await aWorker()
+
+  await expect.poll(mailJobs).toEqual([])
+  expect(await db().outgoingMail.findFirst()).toMatchObject({ failedAt: expect.any(Date), errorCause: 'password' })
 })
 
 it('holds the list’s emails that await a retry when a limit is set', async () => {

@@ -34,7 +34,6 @@ import {
   skipSeriesDate,
 } from '#domains/events/series/commands'
 import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
-import { createBoardIfMissing } from '#domains/events/store-create-board'
 import { addPerson } from '#domains/import/people/commands-add-person'
 import {
   resendFailedMails,
@@ -65,6 +64,7 @@ import { entryBody, resourceBody } from '#domains/resources/library/schema'
 import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
 import { siteSettings } from '#domains/site/schema'
 import { createSite } from '#domains/site/store'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -45,7 +45,8 @@ function* thankYou(world: World, mail: Mail): Iterable<Breach> {
 function* waitedInVain(world: World, person: Person, mail: Mail): Iterable<Breach> {
   const waited = world.events.some((event) => isAbout(mail, event) && rsvpOf(event, person)?.status === 'waitlisted')
 
-  if (!waited || person.unsubscribed) yield new Breach('Invitations: only subscribers who waited go first', tell(mail))
+  if (!waited || person.unsubscribed)
+    yield new Breach('Invitations: only subscribers who waited hear that they did', tell(mail))
 }
 
 function* topicsMessage(person: Person, mail: Mail, event: StoredEvent): Iterable<Breach> {

@@ -198,6 +198,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     await insert(site, 'SeriesRegular', regular)
     return [{ to, payload: { ...regular, bookedAt: new Date().toISOString() } }]
   },
+  'regular-unsubscribed': async ({ site, world }) => {
+    const personId = randomUUID()
+    const to = emailOf(personId)
+    await insert(site, 'Person', { id: personId, email: to, name: 'A role' })
+    return [{ to, payload: { seriesIds: [world.series], personId } }]
+  },
   'regular-ended': async ({ site, world }) => {
     const personId = randomUUID()
     const to = emailOf(personId)

@@ -241,7 +241,23 @@ describe('on the last day', () => {
   it('passes on the seats of an offer that ended, and holds those of the others', () => {
     const queue = [waits('late', 1, now), waits('held', 1, inHours(1)), waits('next'), waits('last')]
     expect(movesAt(20, 4, queue)).toEqual({ seated: '', offered: 'next', expired: 'late' })
-    expect(movesAt(2, 4, queue)).toEqual({ seated: 'next', offered: '', expired: 'late' })
+  })
+
+  it('turns an offer that is open two hours before the start into a seat, also if the job is late', () => {
+    for (const hours of [2, 1, -0.1])
+      expect(movesAt(hours, 4, [waits('open', 1, inHours(hours - 2)), waits('next')])).toEqual({
+        seated: 'open',
+        offered: '',
+        expired: '',
+      })
+
+    const missed = [waits('missed', 1, inHours(-0.1)), waits('next')]
+    expect(movesAt(2, 4, missed)).toEqual({ seated: 'next', offered: '', expired: 'missed' })
+    expect(movesAt(2, 4, [{ ...waits('switch', 1, now), from: 'online' }])).toEqual({
+      seated: '',
+      offered: '',
+      expired: 'switch',
+    })
   })
 
   it('seats those with an offer at once if the event moves to a later day', () => {
@@ -256,7 +272,7 @@ describe('on the last day', () => {
     const askedBy = (id: string, hours: number) =>
       computeWaitlistPromotions(planAt(hours, 3, queue), now, [id]).seated.map((one) => one.id)
     expect([askedBy('held', 20), askedBy('asks', 20), askedBy('asks', 1), askedBy('three', 20)]).toEqual([
-      ...[['held'], ['asks'], ['asks'], []],
+      ...[['held'], ['asks'], ['held', 'asks'], []],
     ])
   })
 

@@ -42,3 +42,9 @@ it('takes SendGrid’s refused sign-in for a used-up plan', () => {
 
   expect(deliveryFailureCauseOf({ code: 'EAUTH', command: 'AUTH PLAIN', responseCode: 451, response })).toBe('quota')
 })
+
+it('doesn’t take an hourly limit at the sign-in for a wrong password', () => {
+  const response = '535 5.7.0 On probation, limited to 100 messages / hour'
+
+  expect(deliveryFailureCauseOf({ code: 'EAUTH', command: 'AUTH PLAIN', responseCode: 535, response })).toBe('quota')
+})

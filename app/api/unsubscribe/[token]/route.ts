@@ -1,4 +1,4 @@
-import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
+import { regularSeatsWithEmail } from '#domains/events/rsvp/unsubscribe-regular'
 import { showUnsubscribe, unsubscribeAtOnce } from '#domains/people/api'
 import { unsubscribe } from '#domains/people/subscriptions/commands'
 import { handle } from '#lib/http/handler/handle-json-route'
@@ -7,7 +7,7 @@ import { ok } from '#lib/result'
 
 /** One-click unsubscribe for email programs (RFC 8058): one request, without cookies or redirects. */
 export const POST = handle(unsubscribeAtOnce, async ({ params }) => {
-  const done = await unsubscribe(params.token, regularSeats)
+  const done = await unsubscribe(params.token, regularSeatsWithEmail)
   return done.ok ? ok({}) : done
 })
 

@@ -16,7 +16,7 @@ import {
 import { saveTakenBackTexts } from '#domains/board/store/taken-back'
 import { saveBoard } from '#domains/board/store/write'
 import { lockEvent } from '#domains/events/store'
-import { createBoardIfMissing } from '#domains/events/store-create-board'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'

@@ -181,7 +181,7 @@ const rsvpStateTexts = perLanguage(
   (): Partial<Record<string, string>> => ({
     going: t('You have a seat.'),
     waitlisted: t('You’re on the waitlist.'),
-    offered: t('A seat opened up for you. Accept it soon, or it goes to the next person.'),
+    offered: t('A seat opened up for you. Please accept or decline it soon.'),
     'to-approve': t('Your RSVP is waiting for approval.'),
   }),
 )

@@ -2,6 +2,7 @@ import { withOnlyPlaceOrMeetingLink } from '#domains/events/rules'
 import {
   computeWaitlistPromotions,
   freedSeatPolicyOf,
+  offerBecomesSeat,
   offersEndMs,
   type Pool,
   type SeatPlan,
@@ -18,8 +19,8 @@ export type SeatChanges = {
   requeued: string[]
   /** Guests whose seat offers are withdrawn. They stay on the waitlist. */
   withdrawn: string[]
-  /** Guests whose seat offers now expire earlier, 2 hours before the new start. */
-  shortened: string[]
+  /** Guests whose seat offers now end 2 hours before the new start. */
+  withNewDeadline: string[]
   /** Guests who are approved because the event no longer requires approval. */
   approved: string[]
   /** Guests on the waitlist who get a seat or an offer. */
@@ -99,7 +100,7 @@ export function seatChangesOf(
     unseated: idsOf(unseated),
     requeued: idsOf(requeued),
     withdrawn: idsOf(offered.filter((guest) => !held.has(guest))),
-    shortened: idsOf([...held].filter(({ offeredUntil }) => Number(offeredUntil) > closes)),
+    withNewDeadline: idsOf([...held].filter((guest) => needsNewDeadline(guest, before.startsAt, after.startsAt, now))),
     approved: idsOf(approved),
     promoted: idsOf([...moves.seated, ...moves.offered]),
     excess: isResized ? excess : 0,
@@ -111,4 +112,13 @@ function losesSeatMode(before: EventVersion, after: EventVersion, mode: string |
   const [was, is] = [withOnlyPlaceOrMeetingLink(before, mode).mode, withOnlyPlaceOrMeetingLink(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')
+}
+
+/** Whether an offer must now end two hours before the new start: it would last longer, or its email has promised a seat. */
+function needsNewDeadline({ offeredUntil, wantedMode }: Guest, oldStart: Date, newStart: Date, now: Date): boolean {
+  const lateByMs = Number(offeredUntil) - (+newStart - offersEndMs)
+  if (lateByMs >= 0) return lateByMs > 0
+
+  const wasPromised = offerBecomesSeat(oldStart, { offeredUntil, isSwitch: wantedMode !== null })
+  return wasPromised && freedSeatPolicyOf(newStart, now) === 'offered'
 }

@@ -90,7 +90,7 @@ function describeSeatChanges(plans: readonly Consequences[]): string[] {
     ...describeCount('withdrawn', (count) =>
       t('{count, plural, one {# offer of a seat is withdrawn.} other {# offers of a seat are withdrawn.}}', { count }),
     ),
-    ...describeCount('shortened', (count) =>
+    ...describeCount('withNewDeadline', (count) =>
       t(
         '{count, plural, one {# offer of a seat now ends 2 hours before the start.} other {# offers of a seat now end 2 hours before the start.}}',
         { count },

@@ -32,14 +32,6 @@ const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestIsCounted}
   AND EXISTS (SELECT FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL)
   AND p."email" NOT IN ${stoppedEmailsSql(Prisma.sql`r."eventId"`)})`
 
-/** Whether any subscriber waited in vain for a seat at a past event. */
-export async function hasAnyoneWaitedInVain(tx: Tx, eventId: string): Promise<boolean> {
-  const rows = await tx.$queryRaw<unknown[]>`
-    SELECT 1 FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
-     WHERE r."eventId" = ${eventId}::uuid AND ${waitedInVain} LIMIT 1`
-  return rows.length > 0
-}
-
 // SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
 const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${onWaitlistSql('r')} AND ${guestIsCounted} OR ${waitedInVain})
   AND r."thankedAt" IS NULL AND p."removedAt" IS NULL

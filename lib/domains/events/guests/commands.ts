@@ -169,13 +169,7 @@ export async function seatGuest(
         t('There aren’t enough free seats. To go over the limit, reload the guest list and give the seat there.'),
       )
 
-    await seatChosenParty(tx, seats.event, rsvp.id)
-    await recordAuditEntry(tx, actor, {
-      act: 'guest-seated',
-      subject: 'event',
-      subjectId: eventId,
-      detail: { personId },
-    })
+    await seatChosenParty(tx, actor, seats.event, rsvp)
     return ok(null)
   })
 }

@@ -11,5 +11,5 @@ export function getEventMailForecast(
 ): Promise<SendingForecast | null> {
   const rsvpsCloseAt = event && upcomingRsvpCloseOf(event, sendsAt ?? new Date())
 
-  return getSendingForecast({ count, sendsAt, rsvpsCloseAt })
+  return getSendingForecast({ count, sendsAt, rsvpsCloseAt }, event)
 }

@@ -31,12 +31,15 @@ export function takesNewRsvps(event: EventState & { startsAt: Date; rsvpHours: n
 
 type RsvpTimes = { startsAt: Date; rsvpHours: number | null }
 
-/** Whether the RSVP deadline has passed while an email waited, which makes its offer of a seat untrue. */
+/** After this, an email brings no one to the event. */
+const rsvpCloseOf = (event: RsvpTimes): Date => rsvpDeadline(event) ?? event.startsAt
+
+/** Whether the RSVP deadline, or else the start, has passed while an email waited. Its offer of a seat comes too late then. */
 export function haveRsvpsClosedSince(event: RsvpTimes, queuedAt: Date | undefined, now: Date): boolean {
-  return checkRsvpDeadline(event, queuedAt ?? now).ok && !checkRsvpDeadline(event, now).ok
+  return (queuedAt ?? now) < rsvpCloseOf(event) && rsvpCloseOf(event) <= now
 }
 
 /** By when an email must arrive to bring someone to the event. Null if that has passed, or the event takes no RSVPs. */
 export function upcomingRsvpCloseOf(event: EventState & RsvpTimes, now: Date): Date | null {
-  return takesNewRsvps(event, now) ? (rsvpDeadline(event) ?? event.startsAt) : null
+  return takesNewRsvps(event, now) ? rsvpCloseOf(event) : null
 }

@@ -194,7 +194,7 @@ export async function countDeliveries(messageId: string): Promise<DeliveryCounts
   const rows = await db().$queryRaw<DeliveryCounts[]>`
     SELECT count(m."sentAt")::int AS sent, count(*) FILTER (WHERE m."failedAt" IS NOT NULL)::int AS failed,
            count(*) FILTER (WHERE m."droppedAt" IS NOT NULL)::int AS dropped,
-           count(*) FILTER (WHERE m."sentAt" IS NULL AND m."failedAt" IS NULL AND m."droppedAt" IS NULL)::int AS waiting
+           count(*) FILTER (WHERE mail_is_waiting(m))::int AS waiting
       FROM ${emailsOf(messageId)}`
   return rows[0] ?? { sent: 0, waiting: 0, failed: 0, dropped: 0 }
 }

@@ -3,31 +3,13 @@ import { seatOrWaitlistGuest } from '#domains/events/seats-and-waitlist/commands
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvp } from '#domains/events/store'
 import { enqueueMail } from '#domains/mail/outbox'
-import { personBlockedError } from '#domains/people/person/rules'
 import { lockPerson } from '#domains/people/person/store'
-import type { Actor, Member } from '#lib/auth/actor'
+import type { Member } from '#lib/auth/actor'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
-import { ok, type Result, signInFirst } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
-
-/**
- * Makes the actor a regular of a series, or ends that, which keeps their RSVPs. A regular is automatically RSVP’d
- * to the series' upcoming events, including those that are already published, or that they had said no to. Idempotent.
- */
-export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
-  if (actor.kind !== 'member') return signInFirst()
-  return transaction(async (tx) => {
-    if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
-    if (to === 'off') {
-      await store.removeRegular(tx, seriesId, actor.id)
-      return ok(null)
-    }
-
-    return makeRegular(tx, seriesId, actor, await readProofOf(tx, actor))
-  })
-}
 
 export type Proof = 'sign-in' | 'link'
 
@@ -54,8 +36,21 @@ export async function makeRegular(
   return ok(null)
 }
 
-/** Unlike `makeRegular`, it needs no published date, which a series may lack during a break. */
-export async function addRegularAndSeats(
+/**
+ * Undoes the end of being a regular. Unlike `makeRegular`, it leaves the dates that they canceled, and needs no published
+ * date, which a series may lack during a break. The caller must lock the person.
+ */
+export async function restoreRegular(
+  tx: Tx,
+  seriesId: string,
+  person: { id: string; email: string },
+  proof: Proof,
+): Promise<void> {
+  await addRegularAndSeats(tx, seriesId, person, proof)
+  await store.keepCanceledDates(tx, seriesId, person.id)
+}
+
+async function addRegularAndSeats(
   tx: Tx,
   seriesId: string,
   { id: personId, email: to }: { id: string; email: string },

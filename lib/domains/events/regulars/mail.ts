@@ -1,6 +1,6 @@
 import { publishedEvents } from '#domains/events/rules-status'
-import type { MailTemplates } from '#domains/mail/payload-and-template-types'
-import { isolateBidi, renderMail } from '#domains/mail/render-html-and-text'
+import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
+import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -22,27 +22,57 @@ function listEventsWithSeat({ seriesId, personId }: Regular) {
   })
 }
 
-export const regularMails: Pick<MailTemplates, 'regular-ended'> = {
+/** The seats that a former regular keeps, and the button to rejoin. Null if they have rejoined, or no longer can. */
+async function readRejoinOffer(regular: Regular, email: string): Promise<{ name: string; blocks: MailBlock[] } | null> {
+  const token = rejoinToken(regular, email)
+  const page = await getRejoinPageData(token)
+  if (!page || page.isRegular) return null
+
+  const { hourCycle } = await getSite()
+  const dates = (await listEventsWithSeat(regular)).map((event) =>
+    formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle),
+  )
+  return {
+    name: isolateBidi(page.name),
+    blocks: [
+      ...dates.map((date) => ({ text: t('You keep your seat for {date}.', { date }) })),
+      { link: { label: t('Save me a seat every time'), url: env().siteUrl + paths.rejoinSeries(token) } },
+    ],
+  }
+}
+
+async function renderFormerRegularMail(subject: string, blocks: MailBlock[]): Promise<RenderedMail> {
+  return renderMail(
+    subject,
+    await getSite(),
+    [...blocks, { small: t('This link works for 90 days.') }],
+    t('You got this email because you asked for a seat at every event of this series.'),
+  )
+}
+
+export const regularMails: Pick<MailTemplates, 'regular-ended' | 'regular-unsubscribed'> = {
   // It never says that they were absent: they may have come without being checked in.
   'regular-ended': async (regular, email) => {
-    const token = rejoinToken(regular, email)
-    const page = await getRejoinPageData(token)
-    if (!page || page.isRegular) return null
+    const offer = await readRejoinOffer(regular, email)
+    if (!offer) return null
 
-    const site = await getSite()
-    const dates = (await listEventsWithSeat(regular)).map((event) =>
-      formatEventTime({ ...event, hasTime: event.startTime !== null }, site.hourCycle),
-    )
-    return renderMail(
-      `${t('Still want a seat every time?')} (${isolateBidi(page.name)})`,
-      site,
-      [
-        { text: t('People are waiting for seats, so we’ve stopped saving you one by default. You’re always welcome.') },
-        ...dates.map((date) => ({ text: t('You keep your seat for {date}.', { date }) })),
-        { link: { label: t('Save me a seat every time'), url: env().siteUrl + paths.rejoinSeries(token) } },
-        { small: t('This link works for 90 days.') },
-      ],
-      t('You got this email because you asked for a seat at every event of this series.'),
-    )
+    return renderFormerRegularMail(`${t('Still want a seat every time?')} (${offer.name})`, [
+      { text: t('People are waiting for seats, so we’ve stopped saving you one by default. You’re always welcome.') },
+      ...offer.blocks,
+    ])
+  },
+
+  'regular-unsubscribed': async ({ personId, seriesIds }, email) => {
+    const blocks: MailBlock[] = []
+    for (const seriesId of seriesIds) {
+      const offer = await readRejoinOffer({ seriesId, personId }, email)
+      if (offer)
+        blocks.push(
+          { text: t('You unsubscribed, so we no longer save you a seat at every {series}.', { series: offer.name }) },
+          ...offer.blocks,
+        )
+    }
+
+    return blocks.length > 0 ? renderFormerRegularMail(t('We’ve stopped saving you seats'), blocks) : null
   },
 }

@@ -5,9 +5,9 @@ import { findPerson, lockPerson } from '#domains/people/person/store'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
-import type { Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { dayMs } from '#lib/time/lengths'
-import { makeRegular } from './commands.ts'
+import { makeRegular, restoreRegular } from './commands.ts'
 import { isRegular } from './store.ts'
 import type { Regular } from './store-dates.ts'
 
@@ -43,10 +43,22 @@ export async function getRejoinPageData(text: string): Promise<{ name: string; i
   return { name: seriesName(series.title), isRegular: await isRegular(db(), series.id, link.person.id) }
 }
 
-/** Idempotent. */
+/** After an unsubscribe, this is its Undo for one series, so canceled dates stay canceled. Idempotent. */
 export async function rejoinSeriesByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const link = await readLink(tx, text, lockPerson)
-    return link ? makeRegular(tx, link.seriesId, link.person, 'link') : invalidLinkError()
+    if (!link) return invalidLinkError()
+
+    const { seriesId, person } = link
+    if (!(await hasLeftByUnsubscribing(tx, seriesId, person.email))) return makeRegular(tx, seriesId, person, 'link')
+
+    await restoreRegular(tx, seriesId, person, 'link')
+    return ok(null)
   })
+}
+
+async function hasLeftByUnsubscribing(tx: Tx, seriesId: string, email: string): Promise<boolean> {
+  const unsubscribed = await tx.subscription.count({ where: { email, wasRegularOf: { has: seriesId } } })
+  const notStopped = await tx.series.count({ where: { id: seriesId, stoppedBy: { none: { email } } } })
+  return unsubscribed > 0 && notStopped > 0
 }

@@ -16,6 +16,7 @@ export type RegularsDate = {
   wasOrganizer: boolean
   /** Whether anyone waited for their kind of seat: in person or online, where those are separate. */
   othersWaited: boolean
+  /** In a room, only by check-in. */
   isAttendanceKnown: boolean
   turnout: Turnout
   /** Only the guests with their kind of seat, since those on the call say nothing about the room. */

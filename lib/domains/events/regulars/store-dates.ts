@@ -1,4 +1,4 @@
-import { guestIsCounted, isAttendanceKnown } from '#domains/events/attendance/store'
+import { guestIsCounted, hasCheckIns, isAttendanceKnown } from '#domains/events/attendance/store'
 import { isOffered, isWaiting } from '#domains/events/seats-and-waitlist/store-rsvp-updates'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -14,8 +14,15 @@ const waited = Prisma.sql`q."eventId" = e."id"
 const isInMyPool = (mode: Prisma.Sql) =>
   Prisma.sql`(NOT e."separateSeats" OR coalesce(${mode}, 'in-person') = coalesce(mine."mode", 'in-person'))`
 
+// In a room, people give the board only a name, or don't use it. So there it shows who came, but not who was absent.
+const isOnline = Prisma.sql`e."mode" = 'online'`
+const showsAbsence = Prisma.sql`CASE WHEN ${isOnline} THEN ${isAttendanceKnown} ELSE ${hasCheckIns} END`
+/** Joining the call checks in only someone with a seat online. */
+const isCheckedIn = Prisma.sql`r."cameAt" IS NOT NULL AND (NOT r."cameOnline" OR e."separateSeats" AND r."mode" = 'online')`
+const countsForTurnout = Prisma.sql`CASE WHEN ${isOnline} THEN ${guestIsCounted} ELSE ${isCheckedIn} END`
+
 const turnoutWhere = (condition: Prisma.Sql) => Prisma.sql`(
-  SELECT json_build_object('seated', count(*), 'came', count(*) FILTER (WHERE ${guestIsCounted}))
+  SELECT json_build_object('seated', count(*), 'came', count(*) FILTER (WHERE ${countsForTurnout}))
     FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."status" = 'going' AND ${condition})`
 
 /** The regulars who may have missed a recent date with a waitlist. This only saves reading everyone's dates. */
@@ -42,7 +49,7 @@ export async function listDatesOfRegular(tx: Tx, { seriesId, personId }: Regular
              WHERE entry."act" = 'role-changed' AND entry."subjectId" = p."id"::text AND entry."at" > e."startsAt") AS "wasOrganizer",
            EXISTS (SELECT FROM "Rsvp" q WHERE ${waited}
              AND ${isInMyPool(Prisma.sql`q."wantedMode", q."mode"`)}) AS "othersWaited",
-           ${isAttendanceKnown} AS "isAttendanceKnown",
+           ${showsAbsence} AS "isAttendanceKnown",
            ${turnoutWhere(Prisma.sql`true`)} AS "turnout",
            ${turnoutWhere(isInMyPool(Prisma.sql`r."mode"`))} AS "turnoutOfPool"
       FROM "Event" e JOIN "Rsvp" mine ON mine."eventId" = e."id" JOIN "Person" p ON p."id" = mine."personId"

@@ -45,7 +45,7 @@ export const changeEventRoles = operation({
   path: '/api/organize/events/{eventId}/roles',
   tag: 'organizing',
   summary:
-    'Gives someone a role at an event, or takes it back. Both email them. Assigning `moderator` or `host` also accepts a member who claimed it. `uninvite` withdraws the invitation of a moderator who has not signed in yet.',
+    'Gives someone a role at an event, or takes it back. Both email them. Assigning `moderator` or `host` also accepts a member who claimed it, and seats such a host from the waitlist, also over the limit. `uninvite` withdraws the invitation of a moderator who has not signed in yet.',
   byToken: true,
   params: eventParams,
   body: roleActionBody,

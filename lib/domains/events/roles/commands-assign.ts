@@ -2,6 +2,7 @@ import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
 import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import type { LockedSeats } from '#domains/events/seats-and-waitlist/commands'
+import { seatChosenParty } from '#domains/events/seats-and-waitlist/commands'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { enqueueMail } from '#domains/mail/outbox'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
@@ -24,13 +25,13 @@ type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
 /**
  * Gives someone a role at an event, even if the role already has enough people. It is also how an organizer accepts a
- * member who volunteered to moderate or host. Idempotent.
+ * member who volunteered to moderate or host. Returns `seated` if that took a host off the waitlist. Idempotent.
  */
 export async function assignRole(
   actor: Actor,
   eventId: string,
   { role, email, claimed }: RoleRequest & { email: string },
-): Promise<Result<null>> {
+): Promise<Result<'seated' | null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
   if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
   return transaction(async (tx) => {
@@ -41,8 +42,14 @@ export async function assignRole(
     if (!seats) return noSuchEvent()
     if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role })))
       return volunteerNotPendingError()
+
+    const waitingHosts = role === 'host' ? await store.listHostsToSeat(tx, eventId) : []
+    const host = waitingHosts.find(({ personId }) => personId === person.id)
     await assignRoleAndNotify(tx, actor, seats, person, role)
-    return ok(null)
+    if (!host) return ok(null)
+
+    await seatChosenParty(tx, actor, seats.event, host)
+    return ok('seated' as const)
   })
 }
 

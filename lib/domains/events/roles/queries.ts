@@ -111,3 +111,9 @@ export async function checkMaySeeGuests(
 export async function getIsOwnFirstEvent(actor: Actor, eventId: string): Promise<boolean> {
   return actor.kind === 'member' && isFirstEventOfOrganizer(db(), eventId, actor.email)
 }
+
+/** How many seats each waitlisted host gets by being accepted, by person id. Empty for everyone but organizers. */
+export async function getSeatsForWaitingHosts(actor: Actor, eventId: string): Promise<Record<string, number>> {
+  const hosts = mayEditEvents(actor) ? await store.listHostsToSeat(db(), eventId) : []
+  return Object.fromEntries(hosts.map(({ personId, plusOnes }) => [personId, 1 + plusOnes]))
+}

@@ -3,7 +3,12 @@ import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDead
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { fillFreeSeatsFromWaitlist, seatWhileWaiting } from '#domains/events/seats-and-waitlist/commands'
-import { decideSeatStatus, mayTakeFreeSeats, seatPoolOf } from '#domains/events/seats-and-waitlist/rules'
+import {
+  decideSeatStatus,
+  mayTakeFreeSeats,
+  offerBecomesSeat,
+  seatPoolOf,
+} from '#domains/events/seats-and-waitlist/rules'
 import {
   cancelModeSwitch,
   requestModeSwitch,
@@ -89,7 +94,8 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   if (!open.ok) return open
 
   const hasOffer = rsvp.offeredUntil !== null && seats.now < rsvp.offeredUntil
-  if (hasOffer || mayTakeFreeSeats(seats.plan, rsvp.id)) {
+  const becomesSeat = offerBecomesSeat(seats.event.startsAt, { ...rsvp, isSwitch: rsvp.wantedMode !== null })
+  if (hasOffer || becomesSeat || mayTakeFreeSeats(seats.plan, rsvp.id)) {
     await fillFreeSeatsFromWaitlist(tx, seats.event.id, [rsvp.id])
     await markStillComing(tx, rsvp.id, seats.now)
     return ok(null)

@@ -24,7 +24,7 @@ import { rolesPhrase } from '#domains/events/roles/view'
 import { guestState } from '#domains/events/rules-guest-state'
 import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import type { SeatMode } from '#domains/events/schema'
-import { formatDeadline, seatsOpenedUpText } from '#domains/events/seats-and-waitlist/view'
+import { formatDeadline, seatsOpenedUpText, unansweredOfferText } from '#domains/events/seats-and-waitlist/view'
 import * as store from '#domains/events/store'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
@@ -113,9 +113,10 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const zone = guestTimeZoneOf(rsvp)
     const deadline = formatDeadline(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
     const offer = seatsOpenedUpText(1 + plusOnes, wantedMode as SeatMode | null)
-    const otherwise = wantedMode
-      ? t('If you don’t, you keep the seat you have.')
-      : t('After that, it goes to the next person, and you leave the waitlist.')
+    const otherwise = unansweredOfferText(event.startsAt, {
+      offeredUntil: rsvp.offeredUntil,
+      isSwitch: wantedMode !== null,
+    })
 
     return renderMail(
       eventMailSubjectOf(t('A seat opened up'), event),

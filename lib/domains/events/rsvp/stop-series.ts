@@ -1,5 +1,5 @@
 import { seriesName } from '#domains/events/recurrence/rules-titles'
-import { addRegularAndSeats, type Proof, readProofOf } from '#domains/events/regulars/commands'
+import { type Proof, readProofOf, restoreRegular } from '#domains/events/regulars/commands'
 import type { StopSeriesInput } from '#domains/events/regulars/schema'
 import { isRegular } from '#domains/events/regulars/store'
 import { invalidLinkError, noSuchSeries } from '#domains/events/rules'
@@ -102,6 +102,6 @@ async function undoStop(tx: Tx, choice: Choice, person: Person | null, proof: Pr
   const stopped = await tx.stoppedSeries.findFirst({ where: choice })
   await tx.stoppedSeries.deleteMany({ where: choice })
 
-  if (person && stopped?.wasRegular) await addRegularAndSeats(tx, choice.seriesId, person, proof)
+  if (person && stopped?.wasRegular) await restoreRegular(tx, choice.seriesId, person, proof)
   return ok(null)
 }

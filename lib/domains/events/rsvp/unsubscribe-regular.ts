@@ -1,5 +1,5 @@
-import { addRegularAndSeats } from '#domains/events/regulars/commands'
-import { keepCanceledDates } from '#domains/events/regulars/store'
+import { restoreRegular } from '#domains/events/regulars/commands'
+import { enqueueMail } from '#domains/mail/outbox'
 import { mayJoin } from '#domains/people/person/membership'
 import type { RegularSeats } from '#domains/people/subscriptions/commands'
 import type { UnsubscribeLink } from '#domains/people/subscriptions/queries'
@@ -19,10 +19,24 @@ export const regularSeats: RegularSeats = {
     if (person.removedAt || !(await mayJoin(tx, person.email))) return
 
     const where = { id: { in: seriesIds }, stoppedBy: { none: { email: person.email } } }
-    for (const { id } of await tx.series.findMany({ where, orderBy: { id: 'asc' } })) {
-      await addRegularAndSeats(tx, id, person, 'link')
-      await keepCanceledDates(tx, id, person.id)
-    }
+    for (const { id } of await tx.series.findMany({ where, orderBy: { id: 'asc' } }))
+      await restoreRegular(tx, id, person, 'link')
+  },
+}
+
+/** The same for an email app's own button. That shows no page of ours, so an email says what has ended. */
+export const regularSeatsWithEmail: RegularSeats = {
+  ...regularSeats,
+
+  async end(tx, person) {
+    const seriesIds = await regularSeats.end(tx, person)
+    if (seriesIds.length > 0)
+      await enqueueMail(tx, {
+        kind: 'regular-unsubscribed',
+        to: person.email,
+        payload: { personId: person.id, seriesIds },
+      })
+    return seriesIds
   },
 }
 

@@ -2,6 +2,8 @@ import { checkEventAcceptsRsvps, nextCalendarSequenceIfInvited } from '#domains/
 import type { SeatMode } from '#domains/events/schema'
 import type { UnlimitedMail } from '#domains/mail/outbox'
 import { enqueueMails } from '#domains/mail/outbox'
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import type { Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -89,10 +91,21 @@ export async function seatWhileWaiting(
 }
 
 /** Seats the waiting party that an organizer chose, whatever the limit. The caller must lock the Event row. */
-export async function seatChosenParty(tx: Tx, event: Event, rsvpId: string): Promise<void> {
-  await seatGuestsAndNotify(tx, event, [rsvpId], { given: true }, (mails) => enqueueMails(tx, mails))
+export async function seatChosenParty(
+  tx: Tx,
+  actor: Actor,
+  event: Event,
+  { id, personId }: Pick<Rsvp, 'id' | 'personId'>,
+): Promise<void> {
+  await seatGuestsAndNotify(tx, event, [id], { given: true }, (mails) => enqueueMails(tx, mails))
   // A party that switched has freed seats of the other kind.
   await fillFreeSeatsFromWaitlist(tx, event.id)
+  await recordAuditEntry(tx, actor, {
+    act: 'guest-seated',
+    subject: 'event',
+    subjectId: event.id,
+    detail: { personId },
+  })
 }
 
 const idsOf = (waiting: readonly WaitingParty[]) => waiting.map(({ id }) => id)

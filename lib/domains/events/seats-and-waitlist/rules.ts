@@ -77,6 +77,21 @@ export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; ti
   return new Date(Math.min(at, startsAt.getTime() - offersEndMs))
 }
 
+/** Whether an offer lasts until two hours before the start, and so becomes a seat then. An offer to switch never does. */
+export function offerBecomesSeat(startsAt: Date, offer: { offeredUntil: Date | null; isSwitch: boolean }): boolean {
+  return offer.offeredUntil !== null && !offer.isSwitch && +offer.offeredUntil >= +startsAt - offersEndMs
+}
+
+/** Whether a party gets its offered seat now without accepting it. That also holds if the job runs late. */
+function isOfferDueAsSeat(
+  { startsAt }: SeatPlan,
+  { offeredUntil, from }: WaitingParty,
+  policy: FreedSeatPolicy,
+): boolean {
+  if (policy === 'offered') return false
+  return policy === 'given' || offerBecomesSeat(startsAt, { offeredUntil, isSwitch: from !== null })
+}
+
 export function seatPoolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
   if (!event.separateSeats) return 'all'
   return mode === 'online' ? 'online' : 'in-person'
@@ -191,7 +206,7 @@ export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: rea
     const asks = asking.includes(one.id)
     if (one.offeredUntil === null) {
       if (asks && fits(one)) seat(one)
-    } else if (asks || stage === 'given') seat(one)
+    } else if (asks || isOfferDueAsSeat(plan, one, stage)) seat(one)
     else {
       waiting.delete(one)
       if (one.offeredUntil > now) continue

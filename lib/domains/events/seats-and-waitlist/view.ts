@@ -9,6 +9,7 @@ import {
   zonesShowSameTime,
 } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
+import { offerBecomesSeat } from './rules.ts'
 
 type Seats = {
   going: number
@@ -115,4 +116,13 @@ export function seatOfferLabel(event: Seats & { approves: boolean }): string {
   if (offersWaitlist(event)) return t('Join the waitlist')
 
   return event.approves ? t('Ask for a seat') : t('Save a seat')
+}
+
+/** What happens if a guest doesn't answer an offer, for its email and its page. */
+export function unansweredOfferText(startsAt: Date, offer: { offeredUntil: Date; isSwitch: boolean }): string {
+  if (offer.isSwitch) return t('If you don’t, you keep the seat you have.')
+
+  return offerBecomesSeat(startsAt, offer)
+    ? t('If you don’t answer by then, the seat is yours, so tell us if you can’t make it.')
+    : t('After that, it goes to the next person, and you leave the waitlist.')
 }

@@ -148,7 +148,7 @@ export async function computeSeriesEventChanges(
         ownSettings: own,
         ownSettingsText: formatSettingNames(own),
       })
-    plan.events.push({ ...event, seriesDate, startsAt, endsAt })
+    plan.events.push({ ...event, seriesDate, date: row.value.date, startsAt, endsAt })
   }
   const edited = { ...series, ...next, skipped: plan.skipped }
   const days = missingSeriesDatesOf(edited, plan.events, now, { fillsGaps: true })

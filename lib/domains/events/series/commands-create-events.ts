@@ -17,10 +17,10 @@ import { type Tx, transaction } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { upcomingDays } from './activity.ts'
+import { saveDatePrivacy } from './commands-privacy.ts'
 import { seriesPrivacyOf } from './rules-privacy.ts'
-import { saveDatePrivacy } from './store-privacy.ts'
 
-type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
+type Slot = Pick<store.Occurrence, 'seriesDate' | 'date' | 'status' | 'skippedFrom' | 'startsAt'>
 
 /**
  * `fillsGaps` also adds the dates before the last existing one, beyond `ahead`: those that a shorter break frees, or that a new
@@ -43,7 +43,9 @@ export function missingSeriesDatesOf(
 ): string[] {
   if (series.quietSince) return []
 
-  const known = new Set([...series.skipped, ...events.map(({ seriesDate }) => seriesDate)])
+  // An event that was moved takes its new day too, even if it was then canceled.
+  const takenDays = events.filter(({ skippedFrom }) => !skippedFrom).map(({ date }) => date)
+  const known = new Set([...series.skipped, ...takenDays, ...events.map(({ seriesDate }) => seriesDate)])
   const upcoming = events
     .filter((event) => !isSkippedOrCanceled(event) && event.startsAt > now)
     .map(({ seriesDate }) => seriesDate)

@@ -20,10 +20,10 @@ import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import { createMissingSeriesEvents } from './commands-create-events.ts'
-import { readPrivacyOfNewSeries } from './commands-privacy.ts'
+import { readPrivacyOfNewSeries, saveDatePrivacy } from './commands-privacy.ts'
 import { applyWithNewNumbers, planReturnFromBreak } from './commands-skip-and-restore.ts'
 import type { SeriesInput } from './schema.ts'
-import { lockBoardsOfLaterDates, saveDatePrivacy } from './store-privacy.ts'
+import { lockBoardsOfLaterDates } from './store-privacy.ts'
 
 /** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
 export async function createSeries(

@@ -1,8 +1,6 @@
-import { createBoardIfMissing } from '#domains/events/store-create-board'
 import { hasNotesOrDraftSql } from '#domains/events/store-has-notes-sql'
 import type { Tx } from '#lib/db/client'
-import { notify } from '#lib/realtime/notify-and-listen'
-import type { DatePrivacy, PrivacyChange } from './rules-privacy.ts'
+import type { DatePrivacy } from './rules-privacy.ts'
 
 /** The privacy of these events. Topics count even if they still wait in an RSVP, and so do a board's notes. */
 export async function listDatePrivacy(tx: Tx, ids: readonly string[]): Promise<DatePrivacy[]> {
@@ -34,20 +32,4 @@ export async function listLaterDateIds(tx: Tx, seriesId: string, now: Date): Pro
 export async function lockBoardsOfLaterDates(tx: Tx, seriesId: string, now: Date): Promise<void> {
   const ids = await listLaterDateIds(tx, seriesId, now)
   await tx.$executeRaw`SELECT FROM "Board" WHERE "id" = ANY (${ids}::uuid[]) ORDER BY "id" FOR NO KEY UPDATE`
-}
-
-/** The caller must hold the locks of the event and its board. */
-export async function saveDatePrivacy(
-  tx: Tx,
-  { id, privacy, given }: Pick<PrivacyChange, 'id' | 'privacy' | 'given'>,
-): Promise<void> {
-  const { chathamHouse, notesHidden, admission } = privacy
-  await tx.event.update({ where: { id }, data: { chathamHouse, notesHidden, seriesPrivacy: given } })
-
-  // Without a board, the site's default would decide who can join.
-  if (given.admission !== 'guests') await createBoardIfMissing(tx, id, true)
-
-  // The new version makes every process read the board again.
-  await tx.board.updateMany({ where: { id }, data: { admission, version: { increment: 1 } } })
-  await notify(tx, 'quorum_board', id)
 }

@@ -22,19 +22,18 @@ const maxHighlights = 3
 /** For decisions and for actions. Gmail truncates emails over 102 KB. */
 const maxOutcomes = 20
 
-/** The blocks that say when the next event is. A `guest` whom `inviteGuest` invites gets an RSVP button, unless `onlyLinks`. */
+/** The blocks that say when the next event is. A `guest` whom `inviteGuest` invites gets an RSVP button. */
 export async function inviteToNextEvent(
   event: Event,
   hourCycle: HourCycle,
   guest?: { id: string; email: string },
-  { onlyLinks = false } = {},
 ): Promise<MailBlock[]> {
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   if (!next) return []
 
   const when = formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)
   const text = nextEventSentenceOf(nextEventNameOf(next, event.seriesId), when)
-  const button = guest && !onlyLinks && (await inviteGuest(db(), next, guest))
+  const button = guest && (await inviteGuest(db(), next, guest))
   if (button) return [{ text }, button]
 
   const url = await readEventUrlForGuest(db(), next, guest)

@@ -1,12 +1,6 @@
 import { countAttendance, hasAttended } from '#domains/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#domains/events/feedback/schema'
-import {
-  findGuestForFeedback,
-  hasAnyoneWaitedInVain,
-  hasRated,
-  hasStoppedNotes,
-  markGuestUnthanked,
-} from '#domains/events/feedback/store'
+import { findGuestForFeedback, hasRated, hasStoppedNotes, markGuestUnthanked } from '#domains/events/feedback/store'
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
@@ -52,9 +46,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
     }
 
-    // Those who waited go first next time, so only they get the button. That includes a guest who joined online meanwhile.
-    const onlyLinks = !waited && !rsvp.wantedMode && (await hasAnyoneWaitedInVain(db(), event.id))
-    const nextEvent = await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to }, { onlyLinks })
+    const nextEvent = await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to })
     if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, [...nextEvent, ...summary, notesLinks])
 
     const { siteUrl } = env()

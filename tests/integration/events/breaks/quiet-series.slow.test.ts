@@ -6,23 +6,24 @@ import { getIsOnBreak, getQuietSeries } from '#domains/events/breaks/queries'
 import { answerStillMeetingByLink, getStillMeetingPage } from '#domains/events/breaks/still-meeting-link'
 import { unpublishEvent } from '#domains/events/edit/commands'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
-import { setOwnRegularStatus } from '#domains/events/regulars/commands'
 import { getRejoinPageData, rejoinSeriesByLink } from '#domains/events/regulars/rejoin-link'
 import { isRegular } from '#domains/events/regulars/store'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
 import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
-import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
+import { setOwnSeriesStopped } from '#domains/events/rsvp/stop-series'
+import { regularSeats, regularSeatsWithEmail } from '#domains/events/rsvp/unsubscribe-regular'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { endSeries } from '#domains/events/series/commands-end'
-import { createBoardIfMissing } from '#domains/events/store-create-board'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { getLatestMeetings } from '#domains/notes/queries-list'
 import { notesBody } from '#domains/notes/schema'
 import { setRole } from '#domains/people/commands'
-import { applySubscriptionLinkAction } from '#domains/people/subscriptions/commands'
+import { applySubscriptionLinkAction, unsubscribe } from '#domains/people/subscriptions/commands'
 import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
+import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { workers } from '#domains/wire'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
@@ -416,6 +417,15 @@ type Rooms = Awaited<ReturnType<typeof twoFullRooms>>
 it.each<[string, boolean, (rooms: Rooms) => Promise<unknown>]>([
   ['nothing excuses them', false, async () => null],
   ['they said yes', true, () => db().rsvp.updateMany({ data: { keptAt: new Date() } })],
+  [
+    'only a walk-in was checked in, and the others joined the call',
+    true,
+    async ({ bo, counted }) => {
+      await db().event.updateMany({ data: { mode: 'hybrid' } })
+      await db().rsvp.updateMany({ where: { personId: bo.id, cameAt: { not: null } }, data: { cameOnline: true } })
+      for (const { id } of counted.events) await checkSomeoneIn(id)
+    },
+  ],
   ['they rated', true, () => db().rsvp.updateMany({ data: { rating: 4 } })],
   [
     'they had a role',
@@ -477,4 +487,71 @@ it('books no canceled date again when a regular unsubscribes and presses Undo', 
 
   expect(await isRegular(db(), counted.id, ana.id)).toBe(true)
   expect(await db().rsvp.findFirst({ where: { eventId, personId: ana.id } })).toMatchObject({ status: 'cancelled' })
+})
+
+it('books no canceled date again when a regular stops the series and presses Undo', async () => {
+  const { ana, counted, eventId } = await twoFullRooms()
+  valued(await cancelRsvpAsMember(ana, eventId))
+
+  for (const action of ['stop', 'undo'] as const)
+    valued(await setOwnSeriesStopped(ana, { seriesId: counted.id, action }))
+  await runDueJobs()
+
+  expect(await isRegular(db(), counted.id, ana.id)).toBe(true)
+  expect(await db().rsvp.findFirst({ where: { eventId, personId: ana.id } })).toMatchObject({ status: 'cancelled' })
+})
+
+it('books no canceled date again when a regular rejoins after a one-click unsubscribe', async () => {
+  const { ana, counted, uncounted, eventId } = await twoFullRooms()
+  valued(await setOwnRegularStatus(ana, uncounted.id, 'off'))
+  valued(await cancelRsvpAsMember(ana, eventId))
+  await runDueJobs()
+  valued(await unsubscribe(makeUnsubscribeToken((await aSubscriber('ana')).id), regularSeatsWithEmail))
+  await runDueJobs()
+
+  const mail = (await mailbox(ana.email)).find(({ text }) => text.includes('You unsubscribed'))
+  valued(await rejoinSeriesByLink(tokenIn(mail, 'rejoin-series')))
+  await runDueJobs()
+
+  expect(await isRegular(db(), counted.id, ana.id)).toBe(true)
+  expect(await db().rsvp.findFirst({ where: { eventId, personId: ana.id } })).toMatchObject({ status: 'cancelled' })
+})
+
+it('frees the seats that a regular wasn’t told of when they turn off Count me in by default', async () => {
+  const { ana, cy, counted, eventId } = await twoFullRooms()
+
+  valued(await setOwnRegularStatus(ana, counted.id, 'off'))
+
+  expect(await db().rsvp.findMany({ where: { personId: ana.id, event: { seriesId: counted.id } } })).toMatchObject([
+    { eventId: counted.events[0]?.id },
+  ])
+  expect(await db().rsvp.findFirst({ where: { eventId, personId: cy.id } })).toMatchObject({ status: 'going' })
+})
+
+it('sends a regular of two series one email with two buttons after a one-click unsubscribe, and others none', async () => {
+  const { ana } = await twoFullRooms()
+  const tokens = [await aSubscriber('ana'), await aSubscriber('cy')].map(({ id }) => makeUnsubscribeToken(id))
+
+  for (const token of [...tokens, ...tokens]) valued(await unsubscribe(token, regularSeatsWithEmail))
+  await runDueJobs()
+
+  const mails = await db().localMail.findMany({ where: { subject: 'We’ve stopped saving you seats' } })
+  expect(mails).toMatchObject([{ recipient: ana.email }])
+  expect(mails[0]?.text.match(/\/rejoin-series\//g)).toHaveLength(2)
+})
+
+it.each([
+  ['in-person', true],
+  ['hybrid', true],
+  ['online', false],
+])('if only the board shows who came to two %s dates, a regular who isn’t on it stays: %s', async (mode, stays) => {
+  const { ana, bo, uncounted } = await twoFullRooms()
+  await db().event.updateMany({ data: { mode } })
+  for (const { id } of uncounted.events) await takePartOnBoard(id, 'Bo', 'Someone')
+  await db().participant.updateMany({ where: { name: 'Bo' }, data: { personId: bo.id } })
+
+  await setClock(Date.parse('2031-02-16T12:00:00Z'))
+  await endRegularsWhoLeft()
+
+  expect(await isRegular(db(), uncounted.id, ana.id)).toBe(stays)
 })

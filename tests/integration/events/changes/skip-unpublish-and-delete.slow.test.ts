@@ -5,7 +5,7 @@ import { cancelEvent, deleteDraft, publishEvent, unpublishEvent } from '#domains
 import { announceEvent } from '#domains/events/invitations/commands'
 import { getEventsJson, getEventsPage } from '#domains/events/lists/queries'
 import { getEvent } from '#domains/events/pages/queries'
-import { setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import { getInvitation } from '#domains/events/rsvp/invitation'
 import { publishSeriesDrafts, restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
 import { createMissingEventsOfAllSeries } from '#domains/events/series/commands-create-events'

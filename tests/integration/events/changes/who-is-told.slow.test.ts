@@ -176,6 +176,10 @@ it('ends an offer 2 hours before the start, and gives the seat if that has passe
   await edit(startingIn(2.5 * hour))
   expect(Number((await rsvp()).offeredUntil)).toBe(+(await read()).startsAt - 2 * hour)
   await deliver()
+  // Its email has promised a seat, so a later start must not let it expire.
+  await edit(startingIn(9 * hour))
+  expect(Number((await rsvp()).offeredUntil)).toBe(+(await read()).startsAt - 2 * hour)
+  await deliver()
   await edit(startingIn(hour))
   expect(await rsvp()).toMatchObject({ status: 'going', offeredUntil: null })
   expect(await lastTo(bo)).not.toContain('We can’t hold the seat')

@@ -6,6 +6,8 @@ import { getAllGuests } from '#domains/events/guests/queries'
 import { listGuestsToApprove } from '#domains/events/guests/store'
 import { importFile } from '#domains/import/run/commands'
 import { seedEmptySite } from '#domains/sample/seed'
+import { readBoardDefaults } from '#domains/site/store'
+import { applyDefaultsToUnusedBoards } from '#domains/site/store-follow-defaults'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { run, stranger } from '#tests/integration/support/board'
@@ -90,3 +92,24 @@ it.each([true, false])('lists a held topic beside its guest only without the rul
   ].map((list) => JSON.stringify(list))
   for (const list of lists) expect([list.includes('Zora'), list.includes('My burnout')]).toEqual([true, !chathamHouse])
 })
+
+it.each([
+  ['rsvps', 'guests', 'rsvps'],
+  ['code', 'members', 'code'],
+  ['guests', 'rsvps', 'rsvps'],
+] as const)(
+  'after Who can join goes from %s to %s, published boards admit %s, visited or not',
+  async (from, to, wanted) => {
+    await seedEmptySite('Tea Chat')
+    await db().site.updateMany({ data: { admission: from } })
+    const admissionOf = async ({ id }: { id: string }) => valued(await getBoard(stranger, id)).settings.admission
+    const [visited, unvisited] = [await anEvent(), await anEvent()]
+    await admissionOf(visited)
+
+    const before = await readBoardDefaults(db())
+    await applyDefaultsToUnusedBoards(db(), { before, after: { ...before, admission: to } })
+    await db().site.updateMany({ data: { admission: to } })
+
+    expect(await Promise.all([visited, unvisited, await anEvent()].map(admissionOf))).toEqual([wanted, wanted, to])
+  },
+)

@@ -237,7 +237,8 @@ describe('the door', () => {
       })
       valued(await tick(olga, state, false))
     }
-    expect(await statesAt(event)).toEqual(asNamed)
+    // An hour before the start, the open offer has become a seat.
+    expect(await statesAt(event)).toEqual({ ...asNamed, offered: 'going' })
   })
 
   it('does not tell a moderator or host whose email address they typed', async () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { setOwnRegularStatus } from '#domains/events/regulars/commands'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#domains/events/regulars/future-events'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import { getUndoSeriesPageData, undoSeriesBooking } from '#domains/events/rsvp/undo-series-booking'
 import { createSeries } from '#domains/events/series/commands'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'

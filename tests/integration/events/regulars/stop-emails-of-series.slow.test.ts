@@ -5,8 +5,8 @@ import { countAnnouncementRecipients } from '#domains/events/invitations/store'
 import { countInvitees } from '#domains/events/invitations/store-invitees'
 import { queueMessageMails } from '#domains/events/messages/commands'
 import { getMessagesForApi } from '#domains/events/messages/queries-api'
-import { setOwnRegularStatus } from '#domains/events/regulars/commands'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import {
   getOwnStoppableSeries,
   getStoppableSeriesOfLink,

@@ -5,7 +5,12 @@ import { getEvent } from '#domains/events/pages/queries'
 import { sendDueInvitationsAndReminders } from '#domains/events/reminders/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#domains/events/roles/commands'
 import { assignRole, removeRole } from '#domains/events/roles/commands-assign'
-import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#domains/events/roles/queries'
+import {
+  getEventRoles,
+  getEventsWithOpenRoles,
+  getRoleHoldersAndOpenRoles,
+  getSeatsForWaitingHosts,
+} from '#domains/events/roles/queries'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
 import { getMyUndoCancelPreview } from '#domains/events/rsvp/queries-undo-cancellation'
 import type { EventPageView } from '#domains/events/view'
@@ -50,6 +55,26 @@ it('takes the offer to host a full event, and puts the member on the waitlist', 
   valued(await volunteerForRole(bo, event.id, 'host'))
   expect((await rsvpsOf(event)).map(({ status }) => status)).toEqual(['going', 'waitlisted'])
   expect(await db().eventRole.count({ where: { personId: bo.id, role: 'host' } })).toBe(1)
+})
+
+it('seats a waitlisted host who is accepted, but creates or approves no RSVP', async () => {
+  const event = await anEvent({ wantedHosts: 2, capacity: 1 })
+  const olga = await aMember('Olga', 'organizer')
+  const [bo, cy, di] = [await aMember('Bo'), await aMember('Cy'), await aMember('Di')]
+  const accept = async ({ email }: Member) => valued(await assignRole(olga, event.id, { role: 'host', email }))
+  valued(await rsvpAsMember(await aMember('Ana'), event.id))
+  for (const host of [bo, cy]) valued(await volunteerForRole(host, event.id, 'host'))
+  await db().rsvp.updateMany({ where: { personId: cy.id }, data: { awaitsApproval: true } })
+  expect(await getSeatsForWaitingHosts(olga, event.id)).toEqual({ [bo.id]: 1 })
+
+  expect([await accept(bo), await accept(bo), await accept(cy), await accept(di)]).toEqual(['seated', null, null, null])
+
+  expect(await rsvpsOf(event)).toMatchObject([
+    { status: 'going' },
+    { status: 'going' },
+    { status: 'waitlisted', awaitsApproval: true },
+  ])
+  expect(await outbox('rsvp-seated')).toMatchObject([{ recipient: bo.email }])
 })
 
 it('leaves no one on the waitlist who claims another role at a full event', async () => {

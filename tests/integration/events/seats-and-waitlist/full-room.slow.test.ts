@@ -59,7 +59,7 @@ it.each([
 const notesTo = async (reader: Member) =>
   (await mailsTo(reader)).filter(({ subject }) => /^(Notes|Thanks)/.test(subject))
 
-it('sends the notes once to a subscriber who waited, and only they get the button for the next date', async () => {
+it('sends the notes once to a subscriber who waited, and both they and the guests get the button for the next date', async () => {
   const { olga, first, second, ana, bo } = await aFullRoom()
   await db().notesRequest.create({ data: { id: newId(), eventId: first, email: bo.email, confirmedAt: new Date() } })
   await endWithNotes(olga, first)
@@ -72,8 +72,8 @@ it('sends the notes once to a subscriber who waited, and only they get the butto
   expect(mail?.text).not.toMatch(/promised|for coming|Rate the event/)
 
   const [thanks] = await notesTo(ana)
-  expect(thanks?.text).toContain('See the next event')
-  expect(thanks?.text).not.toContain('/invitation/')
+  expect(thanks?.text).toContain('Save my seat')
+  expect(thanks?.text).toContain('/invitation/')
 })
 
 it.each<[string, (bo: Member, seriesId: string) => Promise<unknown>]>([

@@ -70,6 +70,21 @@ it('offers a seat on the last day, and passes it on if no one accepts', async ()
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted', cy: 'cancelled' })
 })
 
+it('says that an offer close to the start becomes a seat, and keeps that promise', async () => {
+  const event = await anEvent({ capacity: 1, ...inHours(3) })
+  const ana = await comes(event, 'ana')
+  for (const name of ['bo', 'cy']) await comes(event, name)
+  valued(await cancelRsvpByLink(ana))
+  await deliver()
+  expect((await mailbox('bo@example.org'))[0]?.text).toContain('the seat is yours')
+
+  await db().event.updateMany({ data: inHours(1.99) })
+  await passDeadline(event)
+
+  expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'going', cy: 'waitlisted' })
+  expect(await outbox('rsvp-seated')).toMatchObject([{ recipient: 'bo@example.org' }])
+})
+
 it('keeps the seat of a guest who does not accept to switch, and switches at once to a free one', async () => {
   const apart = { mode: 'hybrid', place: 'Back room', separateSeats: true, capacity: 2, onlineSeats: 1 }
   const event = await anEvent({ ...apart, ...inHours(20) })

@@ -3,8 +3,9 @@ import type { z } from 'zod'
 import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#domains/events/edit/commands'
 import { listAllSeries, readSeries } from '#domains/events/pages/api'
 import { monthlyPatternOf } from '#domains/events/recurrence/rules'
-import { seatRegulars, setOwnRegularStatus } from '#domains/events/regulars/commands'
+import { seatRegulars } from '#domains/events/regulars/commands'
 import { cancelRsvpByLink, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import { eventBody } from '#domains/events/schema'
 import {
   createSeries,
@@ -520,4 +521,16 @@ it('deletes a draft for good, and a series except for the event that a message l
   expect(codeOf(await skipSeriesDate(olga, id, '2099-02-12'))).toBe('people-come')
   valued(await deleteSeries(olga, id))
   expect(await db().event.findMany()).toMatchObject([{ id: eventId, seriesId: null }])
+})
+
+it('adds no second event on the day to which a date was moved', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const { id } = valued(await createSeries(olga, seriesInput()))
+  const first = await db().event.findFirstOrThrow({ where: { date: '2099-01-08' } })
+  valued(await editEvent(olga, first.id, first.revision, eventBody.parse({ ...seriesInput(), date: '2099-01-15' })))
+
+  valued(await editSeries(olga, id, 0, seriesInput({ repeat: 'weekly' })))
+  await createMissingEventsOfAllSeries()
+
+  expect((await datesOf(id)).filter((date) => date >= '2099-01-15').slice(0, 2)).toEqual(['2099-01-15', '2099-01-22'])
 })

@@ -20,7 +20,7 @@ const invitationForm = eventIdForm.extend(moderatorBody.shape)
 export async function assign(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, assignmentForm, {
     command: (actor, input) => assignRole(actor, input.id, input),
-    done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'chosen'),
+    done: ({ id }, seated) => redirectWithConfirmation(paths.organizeModerators(id), seated ?? 'chosen'),
   })
 }
 

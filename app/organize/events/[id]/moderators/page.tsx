@@ -5,7 +5,7 @@ import { OrganizeEventLayout } from '#components/events/overview/organize-event-
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
-import { getRoleHoldersAndOpenRoles } from '#domains/events/roles/queries'
+import { getRoleHoldersAndOpenRoles, getSeatsForWaitingHosts } from '#domains/events/roles/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { assign, remove, uninvite } from './actions.ts'
@@ -32,7 +32,12 @@ export default async function RolesPage({
       now={new Date()}
       done={(await searchParams).done}
     >
-      <EventRoles eventId={id} {...roles.value} actions={edits ? { assign, remove, uninvite } : null} />
+      <EventRoles
+        seatsForHosts={await getSeatsForWaitingHosts(actor, id)}
+        eventId={id}
+        {...roles.value}
+        actions={edits ? { assign, remove, uninvite } : null}
+      />
     </OrganizeEventLayout>
   )
 }

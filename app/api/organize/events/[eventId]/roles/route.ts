@@ -6,13 +6,16 @@ import type { RoleAction } from '#domains/events/roles/schema'
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import type { Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 
 /** Who does what at an event, for organizers and its moderators. */
 export const GET = handle(listEventRoles, ({ actor, params }) => getRoleHoldersAndOpenRoles(actor, params.eventId))
 
-function changeEventRoleAssignment(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
-  if (input.action === 'assign') return assignRole(actor, eventId, input)
+async function changeEventRoleAssignment(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
+  if (input.action === 'assign') {
+    const assigned = await assignRole(actor, eventId, input)
+    return assigned.ok ? ok(null) : assigned
+  }
   return input.action === 'remove'
     ? removeRole(actor, eventId, input)
     : withdrawModeratorInvitation(actor, eventId, input.email)
