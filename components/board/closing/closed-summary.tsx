@@ -31,11 +31,11 @@ function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
   const event = useBoardEvent()
   const { practice } = useBoardLive()
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
-  const hasDiscussed = useBoard(({ view }) => reachedTopicsOf(view).length > 0)
+  const hasReachedTopic = useBoard(({ view }) => reachedTopicsOf(view).length > 0)
   const closedInMeeting = useBoard((state) => wasClosedInMeeting(state, event))
 
   const isEarly = !practice && !hasStarted && !closedInMeeting
-  return { isEarly, wasHeld: !isEarly || hasDiscussed }
+  return { isEarly, wasHeld: !isEarly || hasReachedTopic }
 }
 
 /** The closed board: the closing round, and beside it the summary. `children` offers the notes by email. */

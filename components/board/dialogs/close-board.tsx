@@ -67,7 +67,10 @@ function useTopicsUntouchedAtOpening(): readonly TopicView[] {
   })
 
   return useBoard(
-    ({ view }) => view.topics.filter(({ id, status }) => status === 'discussing' && ids.includes(id)),
+    ({ view }) =>
+      view.topics
+        .filter(({ id, status }) => status === 'discussing' && ids.includes(id))
+        .toSorted((a, b) => (a.table ?? 0) - (b.table ?? 0)),
     haveSameItems,
   )
 }

@@ -17,7 +17,9 @@ export function StartOverConfirmation({ close }: { close: () => void }): ReactNo
 
   return (
     <Confirmation
-      text={t('All topics wait again, and votes stay. Takeaways, ratings, times and tables go.')}
+      text={t(
+        'Discussed and parked topics wait again, with the votes that weren’t spent since. Takeaways, ratings, times and tables go.',
+      )}
       choices={[{ yes: t('Start over'), command: { type: 'start-over' } }]}
       close={close}
     >

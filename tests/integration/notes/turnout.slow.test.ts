@@ -132,6 +132,25 @@ it('counts proposed topics before an event, and discussed ones after it', async 
   expect(await rows()).toMatchObject([{ topics: 1 }])
 })
 
+it('counts an unfinished topic that has run, if it or a topic merged into it has a note', async () => {
+  const { rows } = await community()
+  const [id, mo] = [await board.aBoard(), await board.aMember('Mo', 'organizer')]
+  const send = async (command: Parameters<typeof board.run>[2]) => valued(await board.run(mo.claim, id, command))
+  const [tea, chai, naps] = [
+    await board.aTopic(mo.claim, id, 'Tea'),
+    await board.aTopic(mo.claim, id, 'Chai'),
+    await board.aTopic(mo.claim, id, 'Naps'),
+  ]
+  await board.aTopic(mo.claim, id, 'Without notes')
+  for (const topicId of [chai, naps]) await send({ type: 'add-line', topicId, kind: 'note', text: 'Hot' })
+  await send({ type: 'merge-topics', topicId: chai, intoId: tea })
+
+  await db().topic.updateMany({ data: { spentMs: 5000 } })
+  await db().event.update({ where: { id }, data: ago(1) })
+
+  expect(await rows()).toMatchObject([{ topics: 2 }])
+})
+
 it('leaves out drafts and canceled or upcoming events, and is only for organizers', async () => {
   const { ana, rows } = await community()
   await Promise.all([came(await held(90, { status: 'cancelled' }), ana), held(60, { status: 'draft' }), anEvent()])

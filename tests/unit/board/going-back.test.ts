@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#domains/board/model/state'
+import { reachedTopicsOf } from '#domains/board/view/reached-topics'
+import { viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,
@@ -168,4 +170,19 @@ it('keeps an author from withdrawing a parked topic with others’ notes, but on
 
   expect(answer(act(moderate(trial, noteOn('tea')), mo, park, noon + seconds(5)), ana, withdraw)).toBe('has-notes')
   expect(teaIn(act(moderate(waiting, noteOn('tea'), park), ana, withdraw))).toBe('removed')
+})
+
+describe('a topic that was parked with a note', () => {
+  const privately = discussingTea(withTopics(aBoard({ notesHidden: true })))
+  const closed = act(moderate(privately, noteOn('tea')), mo, { ...close, parkTopicIds: ['tea'] }, noon + seconds(5))
+
+  it('counts as reached also for those who can’t read the note', () => {
+    const view = viewBoard(closed, 'public')
+
+    expect([view.lines, reachedTopicsOf(view).map(({ id }) => id)]).toEqual([[], ['tea']])
+  })
+
+  it('lets a reopened board go on with the discussion', () => {
+    expect(act(closed, { id: 'mo', moderator: true, started: true }, { type: 'reopen' }).phase).toBe('discussing')
+  })
 })

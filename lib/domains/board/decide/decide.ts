@@ -23,6 +23,7 @@ import {
 } from '#domains/board/model/topic-order'
 import { editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#domains/board/rules/carry-over'
+import { hasRun } from '#domains/board/rules/going-back'
 import { boardSizeOf, checkBoardCapacity } from '#domains/board/rules/limits'
 import type { MeetingTimes } from '#domains/board/rules/meeting-time'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#domains/board/rules/policy'
@@ -391,11 +392,12 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
 }
 
 /**
- * The event that reopens a board: in the discussion phase if the meeting has started and a topic was discussed, and
+ * The event that reopens a board: in the discussion phase if the meeting has started and a topic has run, and
  * otherwise in the phase of collecting topics.
  */
 function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
-  const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
+  const resumesDiscussion =
+    started && [...board.topics.values()].some((topic) => topic.discussedOrder !== null || hasRun(topic))
   const phase = resumesDiscussion ? 'discussing' : 'collecting'
   return { type: 'phase-set', phase, ...stageAndPermissionsOfPhase(phase, 'before', board.settings), at }
 }

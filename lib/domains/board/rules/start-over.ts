@@ -11,7 +11,10 @@ export function actsSinceStartOver<Act extends { kind: string }>(acts: readonly 
 
 type History = { topics: readonly { spentMs: number }[]; acts: readonly { kind: string }[] }
 
-/** Whether a board was in the discussion or closed, even if it has gone back since. An imported board has no log. */
+/**
+ * Whether a board was in the discussion or closed. Going back or Undo doesn't change that, since they leave notes and
+ * attendance behind. An imported board has no log.
+ */
 export function hasReachedDiscussion(phase: Phase, { topics, acts }: History): boolean {
   if (votingHasEnded(phase) || topics.some(({ spentMs }) => spentMs > 0)) return true
 

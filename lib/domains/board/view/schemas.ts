@@ -86,6 +86,9 @@ const topic = z
       .exactOptional()
       .describe('The topics that were merged into this one.'),
     placed: flag.describe('A moderator set its place in the order, regardless of votes.'),
+    reached: flag.describe(
+      'Only on a closed board: the topic was not finished, but it has run and has a visible note.',
+    ),
     dropped: flag.describe('The topic is not carried over to the next meeting.'),
     introducerId: id.exactOptional().describe('The participant who introduces the topic.'),
     introduced: flag.describe('Someone introduces the topic. Replaces `introducerId` in views without names.'),

@@ -8,6 +8,7 @@ import {
   votesAreHidden,
 } from '#domains/board/model/state'
 import { countVotes, introducerOf, sortTopics, type Votes } from '#domains/board/model/topic-order'
+import { hasRun, wasReached } from '#domains/board/rules/going-back'
 import { seesNames, type ViewKind } from '#domains/board/rules/policy'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { TopicView } from './schemas.ts'
@@ -56,6 +57,7 @@ function viewTopic(topic: Topic, board: Board, context: TopicContext): TopicView
 
   addInterest(shown, [topic, ...others], votes !== null)
   addPlaceInDiscussion(shown, topic, queues?.get(id))
+  if (board.stage === 'closed') addReached(shown, [topic, ...others], board)
   addIntroducer(shown, introducerOf(board, topic, others), named)
 
   // `own` says that the author carried the topic over. That could identify an unnamed author through the earlier board.
@@ -80,6 +82,16 @@ function addPlaceInDiscussion(shown: TopicView, topic: Topic, queue: number | un
   if (topic.dropped) shown.dropped = true
   if (topic.table !== null && (status === 'discussing' || status === 'discussed')) shown.table = topic.table
   if (queue && status === 'open') shown.queue = queue
+}
+
+/** The server decides this, since some viewers can't read the notes. */
+function addReached(shown: TopicView, withMerged: readonly Topic[], { lines }: Board): void {
+  if (shown.discussedOrder !== null || !hasRun(shown)) return
+
+  const hasVisibleNote = [...lines.values()].some(
+    ({ topicId, hidden, removed }) => !hidden && !removed && withMerged.some(({ id }) => id === topicId),
+  )
+  if (wasReached(shown, hasVisibleNote)) shown.reached = true
 }
 
 /** A viewer who sees no names learns only that someone will introduce the topic. */

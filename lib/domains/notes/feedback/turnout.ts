@@ -27,7 +27,8 @@ const perPage = 12
 
 /** SQL for `wasReached` (lib/domains/board/rules/going-back.ts), about topic `t`. */
 const wasReachedSql = Prisma.sql`(t."status" = 'discussed' OR t."status" IN ('open', 'parked') AND t."spentMs" > 0
-  AND EXISTS (SELECT FROM "Line" l WHERE l."boardId" = t."boardId" AND l."topicId" = t."id" AND NOT l."hidden" AND NOT l."removed"))`
+  AND EXISTS (SELECT FROM "Line" l JOIN "Topic" part ON part."boardId" = l."boardId" AND part."id" = l."topicId"
+    WHERE l."boardId" = t."boardId" AND t."id" IN (part."id", part."mergedInto") AND NOT l."hidden" AND NOT l."removed"))`
 
 /** One page of past events with their statistics, latest first. Empty for everyone but organizers. */
 export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {

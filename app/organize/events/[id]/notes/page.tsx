@@ -55,7 +55,7 @@ export default async function EditNotesPage({
   const { done, at } = await searchParams
   const membersOnly = isMembersOnly(await currentSite())
   const confirmation = confirmationOf(done, membersOnly)
-  const isRehearsal = notes !== null && new Date() < meetingOpensAt(event)
+  const isBeforeMeeting = notes !== null && new Date() < meetingOpensAt(event)
   return (
     <Page>
       {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
@@ -77,7 +77,7 @@ export default async function EditNotesPage({
                 {notes.status === 'published' ? t('View published notes') : t('View draft')}
               </ButtonLink>
             ) : null}
-            {isRehearsal ? (
+            {isBeforeMeeting ? (
               <ButtonLink href={paths.board(event.slug)} variant="secondary" size="small">
                 {t('Open the board')}
               </ButtonLink>

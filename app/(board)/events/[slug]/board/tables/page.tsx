@@ -9,6 +9,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { readClaim } from '#domains/board/context/guest-cookie'
 import { getBoard } from '#domains/board/queries'
 import { getEvent } from '#domains/events/pages/queries'
+import { isPublicEvent } from '#domains/events/rules-status'
 import { env } from '#lib/env'
 import { currentActor, currentCookies } from '#lib/http/current-request'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
@@ -17,6 +18,11 @@ import { t } from '#lib/translation/t'
 import '../../../../../../components/board/tables/table-cards.css'
 
 export const generateMetadata = (): Metadata => ({ title: t('Table cards'), robots: { index: false } })
+
+function whyNoCardsOf({ isDraft, isSplit }: { isDraft: boolean; isSplit: boolean }): string | null {
+  if (isDraft) return t('This event is a draft. Guests can’t join until it’s published.')
+  return isSplit ? null : t('This board isn’t split into tables. Once a moderator splits it, the cards show up here.')
+}
 
 /** The cards to print for a split room. Only a moderator's cards include the admission code. */
 export default async function TableCardsPage({ params }: PageProps<'/events/[slug]/board/tables'>): Promise<ReactNode> {
@@ -28,23 +34,20 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
   if (!event || !board?.ok) return missingBoardPage()
 
   const { tables, tableNames, joinCode, me } = board.value
+  const whyNoCards = whyNoCardsOf({ isDraft: !isPublicEvent(event), isSplit: Boolean(tables) })
   return (
     <CurrentSiteShell>
       <Page>
         <div className="mb-8 print:hidden">
           <PageHeader
             title={t('Table cards')}
-            lead={
-              tables
-                ? t('Print this page, and put a card on each table.')
-                : t('This board isn’t split into tables. Once a moderator splits it, the cards show up here.')
-            }
+            lead={whyNoCards ?? t('Print this page, and put a card on each table.')}
           />
           <ButtonLink href={paths.board(slug)} variant="secondary">
             {t('Open the board')}
           </ButtonLink>
         </div>
-        {tables ? (
+        {tables && !whyNoCards ? (
           <TableCards
             eventTitle={event.title}
             names={tables.map((_, at) => tableNames?.[at] ?? '')}
