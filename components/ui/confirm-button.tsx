@@ -8,10 +8,25 @@ import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
-type Props = ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }
+type Props = ButtonStyle & {
+  question: string
+  text: string
+  yes: string
+  no?: string
+  isDestructive?: boolean
+  children: ReactNode
+}
 
 /** A button that asks for confirmation before it submits: in a modal dialog, or without JavaScript in a popover. */
-export function ConfirmButton({ question, text, yes, no = t('Cancel'), children, ...buttonStyle }: Props): ReactNode {
+export function ConfirmButton({
+  question,
+  text,
+  yes,
+  no = t('Cancel'),
+  isDestructive = true,
+  children,
+  ...buttonStyle
+}: Props): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useNativeSubmitPending()
@@ -49,7 +64,12 @@ export function ConfirmButton({ question, text, yes, no = t('Cancel'), children,
           {text}
         </p>
         <div className="mt-6 flex flex-wrap gap-3">
-          <button type="submit" ref={submitter} className={buttonClass({ variant: 'danger' })} onClick={close}>
+          <button
+            type="submit"
+            ref={submitter}
+            className={buttonClass({ variant: isDestructive ? 'danger' : 'primary' })}
+            onClick={close}
+          >
             {yes}
           </button>
           <Button variant="secondary" popoverTarget={id} popoverTargetAction="hide" onClick={close}>

@@ -152,6 +152,7 @@ function AcceptButton({ name, seats }: { name: string; seats: number | undefined
         { count: seats },
       )}
       yes={t('Accept and give seat')}
+      isDestructive={false}
     >
       {label}
     </ConfirmButton>

@@ -19,6 +19,7 @@ export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
         <>
           <span className="block first-letter:uppercase">{pattern}</span>
           {t('We save you a seat at each event and email you.')}
+          {regular ? ` ${t('Turning this off frees the seats that we haven’t emailed you about yet.')}` : null}
         </>
       }
     />

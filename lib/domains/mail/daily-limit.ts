@@ -24,6 +24,7 @@ import {
   countDailyMails,
   countHeldMailsBefore,
   holdQueuedListMails,
+  listInvitationsPastStart,
   listNextHeldMails,
   lockHeldMails,
   markMailsReleased,
@@ -44,6 +45,7 @@ export async function releaseHeldMails(listExempt: (tx: Tx) => Promise<string[]>
     const backlog = await readListBacklog(tx)
     const room = backlog && Math.max(0, backlog.share - backlog.used)
     await release(tx, await listNextHeldMails(tx, room))
+    await release(tx, await listInvitationsPastStart(tx))
   })
 }
 

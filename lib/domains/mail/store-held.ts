@@ -17,10 +17,12 @@ export async function pauseReleaseOfMails(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock_shared(hashtextextended('held-mails', 0))`
 }
 
+const hasStartedSinceQueued = Prisma.sql`e."startsAt" BETWEEN m."createdAt" AND now()`
+
 /** It will be dropped when its turn comes, unless its event is restored or moved first. */
 const isOutdatedInvitation = Prisma.sql`(m."kind" = 'event-announced' AND NOT EXISTS (
   SELECT FROM "Event" e WHERE e."id" = (m."payload"->>'eventId')::uuid AND event_is_published_and_upcoming(e, now())
-     AND e."startsAt" NOT BETWEEN m."createdAt" AND now()))`
+     AND NOT ${hasStartedSinceQueued}))`
 
 /** `sent` in the last 24 hours, including emails that bounced afterward. `queued` ones are about to be sent or retried. */
 export type DailyMailCounts = { sent: number; queued: number; held: number }
@@ -64,6 +66,14 @@ export async function listNextHeldMails(tx: Tx, count: number | null): Promise<s
     SELECT m."id" FROM "OutgoingMail" m WHERE ${isHeld}
      ORDER BY ${isCancellation} DESC, ${isChange} DESC, ${upcomingStart}, ${waitsSince}, random()
      LIMIT ${count}`
+  return rows.map(({ id }) => id)
+}
+
+/** The held invitations whose event has started while they waited. Releasing them drops them. */
+export async function listInvitationsPastStart(tx: Tx): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT m."id" FROM "OutgoingMail" m WHERE ${isHeld} AND m."kind" = 'event-announced'
+       AND EXISTS (SELECT FROM "Event" e WHERE e."id"::text = m."payload"->>'eventId' AND ${hasStartedSinceQueued})`
   return rows.map(({ id }) => id)
 }
 

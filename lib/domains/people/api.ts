@@ -176,7 +176,7 @@ export const unsubscribeAtOnce = operation({
   tag: 'subscriptions',
   access: 'link-holders',
   summary:
-    'Unsubscribes with one click in a mail program (RFC 8058), and ends being a regular. Accepts any body and any origin, and needs no cookie.',
+    'Unsubscribes with one click in a mail program (RFC 8058), and ends being a regular, which a regular is told by email. Accepts any body and any origin, and needs no cookie.',
   params: subscriptionParams,
   identify: false,
   anyOrigin: true,

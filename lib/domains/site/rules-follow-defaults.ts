@@ -9,6 +9,10 @@ export function differ(one: BoardDefaults, other: BoardDefaults): boolean {
   return Object.values(mapBoardSettings((_, name) => isSame(one[name], other[name]))).includes(false)
 }
 
+export function isLessPrivateAfter({ before, after }: DefaultsChange): boolean {
+  return differ(after, { ...after, ...stricterPrivacyOf(before, after) })
+}
+
 /** A board takes each new default where it still has the old one, but never gets less private. Null if nothing changes. */
 export function settingsAfterNewDefaults(own: BoardDefaults, { before, after }: DefaultsChange): BoardDefaults | null {
   const followed = mapBoardSettings((_, name) => (isSame(own[name], before[name]) ? after : own)[name]) as BoardDefaults

@@ -1,7 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { notify } from '#lib/realtime/notify-and-listen'
-import { type DefaultsChange, differ, settingsAfterNewDefaults } from './rules-follow-defaults.ts'
-import { admitsNoMore } from './rules-inherited-privacy.ts'
+import { type DefaultsChange, differ, isLessPrivateAfter, settingsAfterNewDefaults } from './rules-follow-defaults.ts'
 import { createBoardIfMissing } from './store-create-board.ts'
 
 /**
@@ -12,7 +11,7 @@ export async function applyDefaultsToUnusedBoards(tx: Tx, change: DefaultsChange
   if (!differ(change.before, change.after)) return
 
   const upcomingIds = await lockUpcomingBoards(tx)
-  if (!admitsNoMore(change.before.admission, change.after.admission)) await createBoardsOfPublishedEvents(tx)
+  if (isLessPrivateAfter(change)) await createBoardsOfPublishedEvents(tx)
 
   const boards = await tx.board.findMany({
     where: { id: { in: upcomingIds }, stage: 'before', participants: { none: {} } },

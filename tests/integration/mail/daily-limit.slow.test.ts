@@ -383,6 +383,7 @@ describe('emails about upcoming events', () => {
 
     await passTime(12.1 * hour)
     expect(await getDailyLimit(organizer)).toMatchObject({ held: 0 })
+    expect(await db().outgoingMail.count({ where: { kind: 'event-announced', droppedAt: { not: null } } })).toBe(3)
     await setLimit('no-limit')
 
     expect(await sentTo('event-announced')).toHaveLength(2)

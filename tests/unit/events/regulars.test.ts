@@ -14,7 +14,7 @@ const missed = (day: number, change: Partial<RegularsDate> = {}): RegularsDate =
   hadRole: false,
   wasOrganizer: false,
   othersWaited: true,
-  isAttendanceKnown: true,
+  showsAbsence: true,
   turnout: { seated: 6, came: 2 },
   turnoutOfPool: { seated: 3, came: 1 },
   ...change,
@@ -38,7 +38,7 @@ it.each<Partial<RegularsDate>>([
   { seatedAt: onDay(13) },
   { seatedAt: onDay(15) },
   { othersWaited: false },
-  { isAttendanceKnown: false },
+  { showsAbsence: false },
   { turnout: { seated: 7, came: 2 } },
   { turnoutOfPool: { seated: 3, came: 0 } },
 ])('counts again after a date with %j', (change) => {

@@ -59,7 +59,7 @@ export const rejoinSeries = operation({
   tag: 'events',
   access: 'link-holders',
   summary:
-    'Gives a former regular a seat at every event of a series again. The token comes from the email “Still want a seat every time?”, and works for 90 days.',
+    'Gives a former regular a seat at every event of a series again. The token comes from the email “Still want a seat every time?” or “We’ve stopped saving you seats”, and works for 90 days.',
   form: true,
   params: z.object({ token: linkToken }),
   body: z.object({}),

@@ -16,8 +16,8 @@ export type RegularsDate = {
   wasOrganizer: boolean
   /** Whether anyone waited for their kind of seat: in person or online, where those are separate. */
   othersWaited: boolean
-  /** In a room, only by check-in. */
-  isAttendanceKnown: boolean
+  /** Whether the records show who was absent. In a room, only check-in does. */
+  showsAbsence: boolean
   turnout: Turnout
   /** Only the guests with their kind of seat, since those on the call say nothing about the room. */
   turnoutOfPool: Turnout
@@ -37,7 +37,7 @@ export function hasRegularLeft(dates: readonly RegularsDate[], regularSince: Dat
 
 function isKnownAbsent(date: RegularsDate): boolean {
   const aThirdCame = ({ seated, came }: Turnout) => came * 3 >= seated
-  return !date.came && date.isAttendanceKnown && aThirdCame(date.turnout) && aThirdCame(date.turnoutOfPool)
+  return !date.came && date.showsAbsence && aThirdCame(date.turnout) && aThirdCame(date.turnoutOfPool)
 }
 
 function isExcused(date: RegularsDate): boolean {

@@ -14,10 +14,12 @@ const waited = Prisma.sql`q."eventId" = e."id"
 const isInMyPool = (mode: Prisma.Sql) =>
   Prisma.sql`(NOT e."separateSeats" OR coalesce(${mode}, 'in-person') = coalesce(mine."mode", 'in-person'))`
 
-// In a room, people give the board only a name, or don't use it. So there it shows who came, but not who was absent.
 const isOnline = Prisma.sql`e."mode" = 'online'`
+
+/** In a room, people give the board only a name, or don't use it. So there it shows who came, but not who was absent. */
 const showsAbsence = Prisma.sql`CASE WHEN ${isOnline} THEN ${isAttendanceKnown} ELSE ${hasCheckIns} END`
-/** Joining the call checks in only someone with a seat online. */
+
+/** At the door, or by joining the call with an online seat. A guest of the room may press Join without being there. */
 const isCheckedIn = Prisma.sql`r."cameAt" IS NOT NULL AND (NOT r."cameOnline" OR e."separateSeats" AND r."mode" = 'online')`
 const countsForTurnout = Prisma.sql`CASE WHEN ${isOnline} THEN ${guestIsCounted} ELSE ${isCheckedIn} END`
 
@@ -49,7 +51,7 @@ export async function listDatesOfRegular(tx: Tx, { seriesId, personId }: Regular
              WHERE entry."act" = 'role-changed' AND entry."subjectId" = p."id"::text AND entry."at" > e."startsAt") AS "wasOrganizer",
            EXISTS (SELECT FROM "Rsvp" q WHERE ${waited}
              AND ${isInMyPool(Prisma.sql`q."wantedMode", q."mode"`)}) AS "othersWaited",
-           ${showsAbsence} AS "isAttendanceKnown",
+           ${showsAbsence} AS "showsAbsence",
            ${turnoutWhere(Prisma.sql`true`)} AS "turnout",
            ${turnoutWhere(isInMyPool(Prisma.sql`r."mode"`))} AS "turnoutOfPool"
       FROM "Event" e JOIN "Rsvp" mine ON mine."eventId" = e."id" JOIN "Person" p ON p."id" = mine."personId"

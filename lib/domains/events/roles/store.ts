@@ -1,6 +1,6 @@
 import { type EventStatus, publishedAndUpcomingEvents } from '#domains/events/rules-status'
-import { isWaiting } from '#domains/events/seats-and-waitlist/store-rsvp-updates'
 import { agreedToBeNamed, isNameVisible } from '#domains/events/store-guest-names'
+import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma, type Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -100,13 +100,13 @@ export async function addAcceptedRoleHolder(tx: Tx, key: Key): Promise<boolean> 
   return isNew || (key.role === 'host' && count === 1)
 }
 
-/** The RSVPs of members who offered to host and wait for a seat, also to switch. Accepting them gives them that seat. */
+/** The RSVPs of members who offered to host and are on the waitlist. One who only waits to switch has a seat already. */
 export function listHostsToSeat(tx: Tx, eventId: string): Promise<Pick<Rsvp, 'id' | 'personId' | 'plusOnes'>[]> {
   return tx.$queryRaw`
     SELECT q."id", q."personId", q."plusOnes" FROM "EventRole" h JOIN "Rsvp" q USING ("eventId", "personId")
       JOIN "Event" e ON e."id" = q."eventId"
      WHERE e."id" = ${eventId}::uuid AND event_is_published_and_upcoming(e, clock_timestamp())
-       AND h."role" = 'host' AND NOT h."accepted" AND ${isWaiting}`
+       AND h."role" = 'host' AND NOT h."accepted" AND ${onWaitlistSql('q')}`
 }
 
 export async function isAcceptedHost(eventId: string, personId: string): Promise<boolean> {

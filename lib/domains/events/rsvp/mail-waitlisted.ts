@@ -120,6 +120,7 @@ const lostSeatTexts = perLanguage(() => ({
 function guestStateText(rsvp: RsvpForMail, { lost, sequence }: Payload): string {
   if (awaitsApproval(rsvp)) return t('We’ll email you once an organizer has approved your RSVP.')
   if (lost) return lostSeatTexts()[lost]
+  if (rsvp.offeredUntil) return t('A seat opened up for you. Please accept or decline it soon.')
 
   return sequence === undefined ? t('You’re still on the waitlist.') : t('You’re on the waitlist.')
 }

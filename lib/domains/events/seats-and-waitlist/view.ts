@@ -123,6 +123,6 @@ export function unansweredOfferText(startsAt: Date, offer: { offeredUntil: Date;
   if (offer.isSwitch) return t('If you don’t, you keep the seat you have.')
 
   return offerBecomesSeat(startsAt, offer)
-    ? t('If you don’t answer by then, the seat is yours, so tell us if you can’t make it.')
+    ? t('After that, the seat is yours anyway, so tell us if you can’t make it.')
     : t('After that, it goes to the next person, and you leave the waitlist.')
 }

@@ -1,4 +1,6 @@
+import type { ServerResponse } from 'node:http'
 import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
+import { POST as unsubscribe } from '#app/api/unsubscribe/[token]/route'
 import { setCheckIn } from '#domains/events/attendance/store'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
 import { answerStillMeeting } from '#domains/events/breaks/commands-quiet'
@@ -12,14 +14,14 @@ import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#domains/e
 import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
 import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import { setOwnSeriesStopped } from '#domains/events/rsvp/stop-series'
-import { regularSeats, regularSeatsWithEmail } from '#domains/events/rsvp/unsubscribe-regular'
+import { regularSeats } from '#domains/events/rsvp/unsubscribe-regular'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { endSeries } from '#domains/events/series/commands-end'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { getLatestMeetings } from '#domains/notes/queries-list'
 import { notesBody } from '#domains/notes/schema'
 import { setRole } from '#domains/people/commands'
-import { applySubscriptionLinkAction, unsubscribe } from '#domains/people/subscriptions/commands'
+import { applySubscriptionLinkAction } from '#domains/people/subscriptions/commands'
 import { makeUnsubscribeToken } from '#domains/people/subscriptions/queries'
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
@@ -27,6 +29,7 @@ import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { workers } from '#domains/wire'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { aGuest, aTopic } from '#tests/integration/support/board'
 import { mailbox, tokenIn } from '#tests/integration/support/mails'
@@ -501,12 +504,19 @@ it('books no canceled date again when a regular stops the series and presses Und
   expect(await db().rsvp.findFirst({ where: { eventId, personId: ana.id } })).toMatchObject({ status: 'cancelled' })
 })
 
+async function unsubscribeInEmailApp(token: string): Promise<void> {
+  const request = new Request(`http://127.0.0.1:3000/api/unsubscribe/${token}`, { method: 'POST' })
+  const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
+  const answer = await withRequestContext(context, () => unsubscribe(request, { params: Promise.resolve({ token }) }))
+  expect(answer.status).toBe(200)
+}
+
 it('books no canceled date again when a regular rejoins after a one-click unsubscribe', async () => {
   const { ana, counted, uncounted, eventId } = await twoFullRooms()
   valued(await setOwnRegularStatus(ana, uncounted.id, 'off'))
   valued(await cancelRsvpAsMember(ana, eventId))
   await runDueJobs()
-  valued(await unsubscribe(makeUnsubscribeToken((await aSubscriber('ana')).id), regularSeatsWithEmail))
+  await unsubscribeInEmailApp(makeUnsubscribeToken((await aSubscriber('ana')).id))
   await runDueJobs()
 
   const mail = (await mailbox(ana.email)).find(({ text }) => text.includes('You unsubscribed'))
@@ -532,7 +542,7 @@ it('sends a regular of two series one email with two buttons after a one-click u
   const { ana } = await twoFullRooms()
   const tokens = [await aSubscriber('ana'), await aSubscriber('cy')].map(({ id }) => makeUnsubscribeToken(id))
 
-  for (const token of [...tokens, ...tokens]) valued(await unsubscribe(token, regularSeatsWithEmail))
+  for (const token of [...tokens, ...tokens]) await unsubscribeInEmailApp(token)
   await runDueJobs()
 
   const mails = await db().localMail.findMany({ where: { subject: 'We’ve stopped saving you seats' } })

@@ -6,8 +6,8 @@ import { getAllGuests } from '#domains/events/guests/queries'
 import { listGuestsToApprove } from '#domains/events/guests/store'
 import { importFile } from '#domains/import/run/commands'
 import { seedEmptySite } from '#domains/sample/seed'
-import { readBoardDefaults } from '#domains/site/store'
-import { applyDefaultsToUnusedBoards } from '#domains/site/store-follow-defaults'
+import { saveSiteSettings } from '#domains/site/commands'
+import { siteSettings } from '#domains/site/schema'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { run, stranger } from '#tests/integration/support/board'
@@ -94,22 +94,22 @@ it.each([true, false])('lists a held topic beside its guest only without the rul
 })
 
 it.each([
-  ['rsvps', 'guests', 'rsvps'],
-  ['code', 'members', 'code'],
-  ['guests', 'rsvps', 'rsvps'],
+  ['admission', 'rsvps', 'guests', 'rsvps'],
+  ['admission', 'code', 'members', 'code'],
+  ['admission', 'guests', 'rsvps', 'rsvps'],
+  ['authorsHidden', true, false, true],
 ] as const)(
-  'after Who can join goes from %s to %s, published boards admit %s, visited or not',
-  async (from, to, wanted) => {
+  'after the default %s goes from %s to %s, published boards have %s, visited or not',
+  async (name, from, to, wanted) => {
     await seedEmptySite('Tea Chat')
-    await db().site.updateMany({ data: { admission: from } })
-    const admissionOf = async ({ id }: { id: string }) => valued(await getBoard(stranger, id)).settings.admission
+    const { revision } = await db().site.update({ where: { id: 1 }, data: { [name]: from } })
+    const settingOf = async ({ id }: { id: string }) => valued(await getBoard(stranger, id)).settings[name]
     const [visited, unvisited] = [await anEvent(), await anEvent()]
-    await admissionOf(visited)
+    await settingOf(visited)
 
-    const before = await readBoardDefaults(db())
-    await applyDefaultsToUnusedBoards(db(), { before, after: { ...before, admission: to } })
-    await db().site.updateMany({ data: { admission: to } })
+    const settings = siteSettings.parse({ name: 'Tea Chat', timeZone: 'UTC', accent: '#aa5500', revision })
+    valued(await saveSiteSettings(await aMember('Olga', 'organizer'), { ...settings, [name]: to }))
 
-    expect(await Promise.all([visited, unvisited, await anEvent()].map(admissionOf))).toEqual([wanted, wanted, to])
+    expect(await Promise.all([visited, unvisited, await anEvent()].map(settingOf))).toEqual([wanted, wanted, to])
   },
 )

@@ -77,6 +77,21 @@ it('seats a waitlisted host who is accepted, but creates or approves no RSVP', a
   expect(await outbox('rsvp-seated')).toMatchObject([{ recipient: bo.email }])
 })
 
+it('leaves an accepted host in the room who waits to switch to online', async () => {
+  const event = await anEvent({ wantedHosts: 1, mode: 'hybrid', separateSeats: true, capacity: 1, onlineSeats: 1 })
+  const [olga, bo] = [await aMember('Olga', 'organizer'), await aMember('Bo')]
+  valued(await rsvpAsMember(await aMember('Ana'), event.id, { mode: 'online' }))
+  valued(await volunteerForRole(bo, event.id, 'host'))
+  await db().rsvp.updateMany({ where: { personId: bo.id }, data: { wantedMode: 'online' } })
+
+  expect(valued(await assignRole(olga, event.id, { role: 'host', email: bo.email }))).toBeNull()
+
+  expect(await db().rsvp.findFirst({ where: { personId: bo.id } })).toMatchObject({
+    mode: 'in-person',
+    status: 'going',
+  })
+})
+
 it('leaves no one on the waitlist who claims another role at a full event', async () => {
   const event = await anEvent({ ...all, capacity: 1 })
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { getEvent, getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#domains/events/rsvp/commands'
 import type { RsvpAction } from '#domains/events/schema'
+import { enqueueMail } from '#domains/mail/outbox'
 import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
@@ -83,6 +84,20 @@ it('says that an offer close to the start becomes a seat, and keeps that promise
 
   expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'going', cy: 'waitlisted' })
   expect(await outbox('rsvp-seated')).toMatchObject([{ recipient: 'bo@example.org' }])
+})
+
+it('reminds a guest of their open offer when the event is moved', async () => {
+  const event = await anEvent({ capacity: 1, ...inHours(20) })
+  const ana = await comes(event, 'ana')
+  await comes(event, 'bo')
+  valued(await cancelRsvpByLink(ana))
+  await deliver()
+
+  const { id: rsvpId } = await db().rsvp.findFirstOrThrow({ where: { status: 'waitlisted' } })
+  await enqueueMail(db(), { kind: 'rsvp-waitlisted', to: 'bo@example.org', payload: { rsvpId, changed: true } })
+  await deliver()
+
+  expect((await mailbox('bo@example.org'))[0]?.text).toContain('A seat opened up for you. Please accept or decline')
 })
 
 it('keeps the seat of a guest who does not accept to switch, and switches at once to a free one', async () => {
