@@ -188,6 +188,7 @@ export const paths = {
   organizeCancel: (id: string) => `/organize/events/${encodePart(id)}/cancel`,
   organizeAnnounce: (id: string) => `/organize/events/${encodePart(id)}/announce`,
   organizeSendTopics: (id: string) => `/organize/events/${encodePart(id)}/send-topics`,
+  organizeThankYou: (id: string) => `/organize/events/${encodePart(id)}/notes/thank-you`,
   organizeNotes: (id: string) => `/organize/events/${encodePart(id)}/notes`,
   localMail: () => '/local/mail',
   localSignIn: (role: 'organizer' | 'member') => `/local/sign-in/${role}`,

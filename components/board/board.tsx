@@ -142,7 +142,8 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
     <div ref={board} className="board">
       <BoardHeader />
       <ScriptsNotStartedNotice />
-      <main id={contentId} tabIndex={-1} className="board-main">
+      {/* When the discussion starts, the focus goes from whatever was removed to the running topic. */}
+      <main id={contentId} tabIndex={-1} data-home={layout === 'choosing' ? 'stage' : undefined} className="board-main">
         <BoardNotices>
           {meeting && layout === 'choosing' ? <meeting.BegunAnswer /> : null}
           {meeting && layout !== 'discussion' ? <meeting.UnsentNote /> : null}

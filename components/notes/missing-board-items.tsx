@@ -8,6 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { type BoardOffer, newOffersOf } from '#domains/notes/text/rules-board-offers'
 import {
   type MissingItem,
   makeItemInNotesTest,
@@ -49,49 +50,85 @@ function itemCountsText(items: readonly MissingItem[]): string {
   return joinWithAnd(counts)
 }
 
-/** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */
-const maxExpandedItems = 4
-
-/** Lists board items that the notes lack, each with an Add button. Added ones stay listed, to keep layout and focus. */
-export function MissingBoardItems({ items, typed }: { items: readonly MissingItem[]; typed: FormValues }): ReactNode {
+/**
+ * Lists board items that the notes lack, each with an Add button. Add all takes only the new ones, so that what an editor
+ * has cut stays cut. Added ones stay listed, to keep layout and focus.
+ */
+export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
-  const missing = useMemo(() => {
-    const has = makeItemInNotesTest(text)
-    return new Set(items.filter((item) => !has(item)))
-  }, [items, text])
-  const add = (wanted: readonly MissingItem[]) => {
+  const has = useMemo(() => makeItemInNotesTest(text), [text])
+  // Adding an item brings its cut topic back, which would move it to the other list, and lose the focus.
+  const [addedFromLeftOut, setAddedFromLeftOut] = useState<readonly BoardOffer[]>([])
+  const fresh = useMemo(() => newOffersOf(text, items), [items, text]).filter(
+    (item) => !addedFromLeftOut.includes(item),
+  )
+  const leftOut = items.filter((item) => !fresh.includes(item))
+
+  // Reads the field, since `text` may lag behind it.
+  const add = (choose: (markdown: string) => readonly MissingItem[]) => {
     const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
-    const has = makeItemInNotesTest(field.value)
-    const fresh = wanted.filter((item) => !has(item))
-    if (fresh.length > 0) setFieldValue(field, withMissingItems(field.value, fresh))
+
+    const isInField = makeItemInNotesTest(field.value)
+    const wanted = choose(field.value).filter((item) => !isInField(item))
+    if (wanted.length > 0) setFieldValue(field, withMissingItems(field.value, wanted))
   }
+
+  const addOne = (item: BoardOffer) => {
+    if (leftOut.includes(item)) setAddedFromLeftOut([...addedFromLeftOut, item])
+    add(() => [item])
+  }
+
+  const listOf = (listed: readonly BoardOffer[]) => (
+    <ul className="divide-y divide-line">
+      {listed.map((item) => (
+        <MissingItemRow key={items.indexOf(item)} offer={item} isAdded={has(item)} onAdd={() => addOne(item)} />
+      ))}
+    </ul>
+  )
+
+  return (
+    <div ref={containerRef} className="grid gap-2">
+      {fresh.length > 0 ? (
+        <NewItemsCard
+          missing={fresh.filter((item) => !has(item))}
+          onAddAll={() => add((current) => newOffersOf(current, items))}
+        >
+          {listOf(fresh)}
+        </NewItemsCard>
+      ) : null}
+      {leftOut.length > 0 ? (
+        <details className="fold">
+          <summary>{t('Left out')}</summary>
+          <p className="text-muted">{t('These, or their topics, were cut from the notes or reworded.')}</p>
+          {listOf(leftOut)}
+        </details>
+      ) : null}
+    </div>
+  )
+}
+
+type NewItemsCardProps = { missing: readonly MissingItem[]; onAddAll: () => void; children: ReactNode }
+
+function NewItemsCard({ missing, onAddAll, children }: NewItemsCardProps): ReactNode {
   return (
     <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">
-      <div ref={containerRef} className="flex items-start justify-between gap-4">
+      <div className="flex items-start justify-between gap-4">
         <div>
           <h2 id="board-offers" className="font-semibold text-base">
             {t('More from the board')}
           </h2>
           <p role="status" className="text-muted">
-            {missing.size > 0
-              ? t('Not in these notes: {counts}.', { counts: itemCountsText([...missing]) })
+            {missing.length > 0
+              ? t('Not in these notes: {counts}.', { counts: itemCountsText(missing) })
               : t('It’s all in your text. Save to keep it.')}
           </p>
         </div>
-        <AddButton label={t('Add all')} variant="secondary" isAdded={missing.size === 0} onClick={() => add(items)} />
+        <AddButton label={t('Add all')} variant="secondary" isAdded={missing.length === 0} onClick={onAddAll} />
       </div>
-      <details className="fold" open={items.length <= maxExpandedItems} suppressHydrationWarning>
-        <summary>{t('Choose what to add')}</summary>
-        <ul className="divide-y divide-line">
-          {items.map((item, at) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: texts can repeat, and rows have no state
-            <MissingItemRow key={at} offer={item} isAdded={!missing.has(item)} onAdd={() => add([item])} />
-          ))}
-        </ul>
-      </details>
+      {children}
     </Card>
   )
 }

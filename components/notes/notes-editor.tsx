@@ -103,12 +103,13 @@ function NotesRecipientsHint({
   guests,
   asked,
   isQueued,
+  waitsUntil,
   eventId,
   isDraft,
   isOver,
 }: PendingThanks & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
   const after = isDraft ? 'publishing' : isQueued ? 'nothing' : 'saving'
-  const isGoingOut = !isDraft && isQueued && isOver
+  const isGoingOut = !isDraft && isQueued && isOver && !waitsUntil
   if (guests + asked === 0 || isGoingOut) return null
   return (
     <p className="text-muted">
@@ -118,6 +119,7 @@ function NotesRecipientsHint({
           {asked > 0 ? t('Turn that off for guests') : t('Turn that off')}
         </TextLink>
       ) : null}
+      {isDraft && isOver ? <span className="block">{t('You then have ten minutes for corrections.')}</span> : null}
     </p>
   )
 }

@@ -39,7 +39,7 @@ import {
   redraftNotesAfterRename,
   updateNotesDraft,
 } from '#domains/notes/editing/commands-draft-from-board'
-import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#domains/notes/emails/commands'
+import { bringThankYouJobForward, emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { notesMails } from '#domains/notes/emails/mail'
 import { thanksMails } from '#domains/notes/emails/mail-thanks'
@@ -92,7 +92,7 @@ export const mailTemplates: MailTemplates = {
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'release-mails': () => releaseHeldMails(listHeldMailsToNewGuests),
-  'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
+  'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => bringThankYouJobForward(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'close-boards-left-open': () => closeBoardsLeftOpen(),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),

@@ -115,7 +115,7 @@ export const browserKernel =
  * Sending and mail queries are not included.
  */
 export const kernelLike =
-  /^lib\/domains\/(?:mail\/(?:outbox|payload-and-template-types|rules-kind-traits|render-html-and-text)|search\/store)\.ts$/
+  /^lib\/domains\/(?:mail\/(?:outbox|payload-and-template-types|rules-kind-traits|render-html-and-text|unblock-address)|search\/store)\.ts$/
 
 /** Parts of the kernel that app/ must not import; it uses queries and commands. */
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//

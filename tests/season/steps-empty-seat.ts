@@ -24,14 +24,14 @@ import { hour, valued } from '#tests/support/community/factories'
 // The steps of plan-empty-seat.ts. They depend on its order, so no random season draws them.
 
 /** A step about one member, which the site must accept. */
-const stepAbout = (name: Name, words: string, act: (scene: Scene) => Promise<Result<unknown>>) =>
+export const stepAbout = (name: Name, words: string, act: (scene: Scene) => Promise<Result<unknown>>) =>
   step(words.replace('PERSON', name), {}, async (scene) => {
     const person = scene.world.people.find((one) => one.name === name)
     if (!person) throw new Error(`${name} is not a member.`)
     return ok(valued(await act({ ...scene, person })))
   })
 
-function tokenIn({ name, inbox }: Person, kind: string, part: string): string {
+export function tokenIn({ name, inbox }: Person, kind: string, part: string): string {
   const mails = inbox.filter((mail) => mail.kind === kind)
   const token = lastToken(mails, part)
   if (!token) throw new Breach('An email arrives with its button', `${name}, ${kind}`)

@@ -3,8 +3,8 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * Moves the focus elsewhere when the focused element is removed. An ancestor can name the target's id in its
- * `data-home` attribute, and the closest such ancestor wins. Without one, the element with the id `fallback` gets it.
+ * Moves the focus elsewhere when the focused element is removed. An ancestor can name ids in its `data-home` attribute.
+ * The first that exists gets the focus, starting from the closest ancestor. Without one, `fallback` gets it.
  */
 export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback: string): void {
   useEffect(() => {
@@ -19,7 +19,7 @@ export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback:
       const target = event.target as Element
       const homes: string[] = []
       for (let at = target.closest('[data-home]'); at; at = at.parentElement?.closest('[data-home]') ?? null)
-        homes.push(at.getAttribute('data-home') ?? '')
+        homes.push(...(at.getAttribute('data-home') ?? '').split(' '))
       last = { element: target, homes: [...homes, fallback] }
     }
     const restoreFocus = (): void => {

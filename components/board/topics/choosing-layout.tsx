@@ -21,7 +21,7 @@ export function ChoosingLayout({ idea, actions }: { idea: string; actions: React
   return (
     <div className="board-body board-choosing">
       {tables ? <tables.TableQuestion /> : null}
-      <section aria-label={t('Topics')} data-home="list-open">
+      <section aria-label={t('Topics')} data-home="stage list-open">
         <ChoosingHead idea={idea} filter={filter.control} size={size} />
         {all.length === 0 && !hasLeftOvers ? <NoTopics /> : null}
         <TopicList ids={filter.ids} size={size} isSortable />

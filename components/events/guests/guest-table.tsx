@@ -83,6 +83,13 @@ export function GuestTable({
                 </bdi>
               </CellNote>
             ))}
+            {guest.earlierAnswers?.map(({ question, answer }) => (
+              <CellNote key={question}>
+                <bdi>
+                  {question} {t('{answer} (earlier answer)', { answer })}
+                </bdi>
+              </CellNote>
+            ))}
           </WithAvatar>,
           ...(addresses
             ? [

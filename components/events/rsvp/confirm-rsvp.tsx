@@ -3,6 +3,7 @@ import type { BoardState } from '#components/events/board-link.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { MovableVotes } from '#domains/board/queries-movable-votes'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { answersToFormFields, checkRsvpAnswers } from '#domains/events/rules-rsvp-questions'
@@ -88,7 +89,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
   if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />
   return (
     <>
-      <KnownEmailNotice name={link.name} {...known} />
+      <KnownEmailNotice name={link.name} mayRename={link.mayActForGuest} {...known} />
       {known.rsvp && known.otherName ? (
         <>
           {canAddPlusOne(link) ? (
@@ -124,6 +125,10 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
+      {/* Right below the notice about the name. Any lower, a phone's sticky buttons would cover it. */}
+      {isNew && link.mayActForGuest && link.known?.otherName ? (
+        <TypedNameField name={link.known.otherName} draft={draft} />
+      ) : null}
       {isNew ? <h2 className="text-title">{t('One step left')}</h2> : null}
       <p>
         {isNew
@@ -199,6 +204,17 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
+  )
+}
+
+function TypedNameField({ name, draft }: { name: string; draft: Draft | null }): ReactNode {
+  return (
+    <Checkbox
+      name="useTypedName"
+      label={<span className="wrap-anywhere">{tRich('Change my name to {name}', { name: <bdi>{name}</bdi> })}</span>}
+      hint={t('This changes it for all your events.')}
+      defaultChecked={draft?.values.useTypedName === 'on'}
+    />
   )
 }
 

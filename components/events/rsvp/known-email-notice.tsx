@@ -10,18 +10,25 @@ import { t } from '#lib/translation/t'
 
 // Components for a guest whose email address already has an RSVP, or is known under a different name.
 
-type KnownEmailNoticeProps = { name: string } & NonNullable<RsvpLinkView['known']>
+type KnownEmailNoticeProps = { name: string; mayRename: boolean } & NonNullable<RsvpLinkView['known']>
 
 /** A notice above Confirm that says which person the email address belongs to. */
-export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProps): ReactNode {
+export function KnownEmailNotice({ name, mayRename, otherName, rsvp }: KnownEmailNoticeProps): ReactNode {
   if (!rsvp)
     return (
       <Notice title={t('We know this email address by another name.')}>
         <span className="wrap-anywhere">
-          {tRich('This RSVP will be for {name}, not {otherName}. A second person needs their own email address.', {
-            name: <bdi>{name}</bdi>,
-            otherName: <bdi>{otherName}</bdi>,
-          })}
+          {mayRename
+            ? tRich(
+                'This RSVP will be for {name}, unless you change your name. A second person needs their own email address.',
+                {
+                  name: <bdi>{name}</bdi>,
+                },
+              )
+            : tRich('This RSVP will be for {name}, not {otherName}. A second person needs their own email address.', {
+                name: <bdi>{name}</bdi>,
+                otherName: <bdi>{otherName}</bdi>,
+              })}
         </span>
       </Notice>
     )

@@ -43,6 +43,7 @@ export type RsvpCardProps = {
   /** The signed-in member. Null for visitors, who get the RSVP form instead. */
   member: {
     name: string
+    email: string
     acts: MemberRsvpActions
     subscribed: boolean
     /** Null if they have an RSVP already. */
@@ -193,7 +194,20 @@ function RsvpCardBody({
       ) : (
         <MemberRsvp event={event} board={board} member={member} full={full} draft={draft} />
       )}
+      {undo ? null : <EmailAddressLine email={member.email} />}
     </div>
+  )
+}
+
+/** A phone stays signed in long after its owner has left a job, and that job's mailbox. */
+function EmailAddressLine({ email }: { email: string }): ReactNode {
+  return (
+    <p className="text-fine text-muted wrap-anywhere">
+      {tRich('We email the details to {email}. <link>Change address</link>', {
+        email: <bdi>{email}</bdi>,
+        link: <TextLink href={`${paths.settings()}#address`} />,
+      })}
+    </p>
   )
 }
 
@@ -273,11 +287,9 @@ function MemberRsvp({
         />
       ) : null}
       <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
-      <p className="text-fine text-muted">
-        {board?.stage === 'closed'
-          ? t('We’ll email you the details.')
-          : t('We’ll email you the details. Got a topic? Add it on the board.')}
-      </p>
+      {board?.stage === 'closed' ? null : (
+        <p className="text-fine text-muted">{t('Got a topic? Add it on the board.')}</p>
+      )}
     </form>
   )
 }

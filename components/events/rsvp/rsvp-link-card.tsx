@@ -305,7 +305,12 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
         chosen={draft?.values.plusOnes ?? currentPlusOnes}
         errors={draft?.failure.fields?.plusOnes}
       />
-      <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
+      <QuestionFields
+        questions={questions}
+        answers={mine?.answers}
+        earlierAnswers={link.earlierAnswers}
+        draft={draft}
+      />
       <ShowNameFields choice={link.nameChoice} draft={draft} />
       <SubmitButton variant="secondary" wide>
         {t('Save')}

@@ -89,6 +89,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('confirm'),
     name: label(tField('Your name'), 60).optional().describe('Ignored if the email address already has a name.'),
+    useTypedName: optionalBoolean.describe(
+      'Replaces the saved name with the one in the RSVP form. Ignored if the email address already has an RSVP. Refused if changing the name needs a sign-in.',
+    ),
     moveVotes: optionalBoolean.describe(
       'If the RSVP was requested with the cookie of a guest on the board, moves that guest’s votes to this person. Does nothing unless voting is open, the board admits the person, and they have no votes.',
     ),

@@ -59,7 +59,10 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
 }
 
 /** The cell for a guest's answer. If the question was reworded since, the cell quotes the wording the guest saw. */
-function answerCell(question: Question, answers: readonly Answer[]): string {
+function answerCell(question: Question, answers: readonly Answer[], earlierAnswers: readonly Answer[]): string {
+  const earlier = answerTo(question, earlierAnswers)
+  if (earlier) return t('{answer} (earlier answer)', { answer: earlier.answer })
+
   const given = answerTo(question, answers)
   if (!given) return ''
   return given.question === question.text
@@ -71,21 +74,23 @@ function answerCell(question: Question, answers: readonly Answer[]): string {
 export function guestRows(list: GuestList): Record<string, unknown>[] {
   const { guests, walkIns } = list
   const columns = [...questionColumns(list)]
-  const cellsOf = (answers: readonly Answer[]) =>
-    Object.fromEntries(columns.map(([name, question]) => [name, answerCell(question, answers)]))
-  const listed = guests.map(({ name, email, status, state, mode, plusOnes, answers, askedAt, cameAt }) => ({
-    name,
-    email,
-    // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
-    status: rsvpStateLabels[state === 'to-approve' ? state : status],
-    state: rsvpStateLabels[state],
-    joins: mode ?? '',
-    brings: plusOnes,
-    answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
-    'checked in at (UTC)': cameAt && spreadsheetTime(cameAt),
-    'RSVP’d at (UTC)': spreadsheetTime(askedAt),
-    ...cellsOf(answers),
-  }))
+  const cellsOf = (answers: readonly Answer[], earlierAnswers: readonly Answer[] = []) =>
+    Object.fromEntries(columns.map(([name, question]) => [name, answerCell(question, answers, earlierAnswers)]))
+  const listed = guests.map(
+    ({ name, email, status, state, mode, plusOnes, answers, earlierAnswers, askedAt, cameAt }) => ({
+      name,
+      email,
+      // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
+      status: rsvpStateLabels[state === 'to-approve' ? state : status],
+      state: rsvpStateLabels[state],
+      joins: mode ?? '',
+      brings: plusOnes,
+      answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
+      'checked in at (UTC)': cameAt && spreadsheetTime(cameAt),
+      'RSVP’d at (UTC)': spreadsheetTime(askedAt),
+      ...cellsOf(answers, earlierAnswers),
+    }),
+  )
   const others = walkIns.map(({ name, cameAt }) => ({
     name,
     status: noRsvp,

@@ -9,7 +9,7 @@ import { applyLimitToQueuedMails } from './daily-limit.ts'
 import { enqueueMail, enqueueSendJobs } from './outbox.ts'
 import { checkMayResend, noSuchMail } from './rules.ts'
 import * as store from './store.ts'
-import { unsuppressAddress } from './store-suppressed-addresses.ts'
+import { unblockAddress } from './unblock-address.ts'
 
 /**
  * Sends a failed email again, with the same Message-ID and current data. If it is out of date by then, it is dropped.
@@ -86,8 +86,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
 export async function unblockEmailAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
-    if (await unsuppressAddress(tx, email))
-      await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })
+    if (await unblockAddress(tx, email)) await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })
     return ok(null)
   })
 }

@@ -93,6 +93,13 @@ export async function enqueueSendJobs(tx: Tx, ids: readonly string[], options: {
   await enqueueJobs(tx, 'send-mail', jobs, options)
 }
 
+export async function wasMailQueued<K extends MailKind>(
+  tx: Tx,
+  { kind, to, payload }: { kind: K; to: string; payload: MailPayloads[K] },
+): Promise<boolean> {
+  return (await tx.outgoingMail.count({ where: { kind, recipient: to, payload: { equals: payload } } })) > 0
+}
+
 /** Whether an email with this kind, recipient and payload was dropped, for exceeding its limit or being out of date. */
 export async function wasMailDropped<K extends MailKind>(
   tx: Tx,

@@ -136,7 +136,10 @@ const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 const logoImage = (url: string) =>
   `<img src="${escapeHtml(url)}" height="40" alt="" style="display:block;height:40px;border:0;border-radius:4px">`
 
-const headingHtml = (text: string) => textRowHtml(text, `${body};font-weight:700;padding:0 0 8px`, linesToHtml(text))
+function headingHtml(text: string): string {
+  const heading = `<h2 style="margin:0;font-size:16px;line-height:24px;font-weight:700">${linesToHtml(text)}</h2>`
+  return textRowHtml(text, `${body};padding:0 0 8px`, heading)
+}
 
 function profileHtml({ name, line, url, picture }: Profile, color: string): string {
   const image = picture

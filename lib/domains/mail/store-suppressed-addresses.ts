@@ -13,14 +13,6 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
-/** Unblocks an address, and resumes its subscription if a bounce paused it. Returns whether anything changed. */
-export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
-  const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
-  const data = { endedAt: null, undeliverable: false }
-  const resumed = await tx.subscription.updateMany({ where: { email, undeliverable: true }, data })
-  return allowed.count + resumed.count > 0
-}
-
 export type SuppressedRecipient = { email: string; reason: string; createdAt: Date }
 
 /** Lists blocked addresses, latest first. Subscriptions that earlier releases paused may get a default reason. */

@@ -9,7 +9,7 @@ import { db, type Tx } from '#lib/db/client'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { readEventWithNotes } from './store.ts'
 
-/** Under the Chatham House Rule, the notes editor warns about any of `names` in the text. */
+/** The notes editor lists any of `names` that it finds in the text. */
 export type BoardPrivacyInfo = Privacy & {
   hasNotes: boolean
   eventIsDraft: boolean

@@ -7,7 +7,6 @@ import { listCovers } from '#domains/events/pictures/store'
 import { noSuchEvent } from '#domains/events/rules'
 import { isPublicEvent } from '#domains/events/rules-status'
 import { checkMayStartNotes, waitsForBoard } from '#domains/notes/text/rules'
-import { missingBoardItems } from '#domains/notes/text/rules-missing-board-items'
 import { listTopicHeadings } from '#domains/notes/topics/store-read'
 import { withHeadingAnchors } from '#domains/notes/topics/view'
 import { getBacklinks, resolveLinks } from '#domains/resources/mentions/queries'
@@ -23,6 +22,7 @@ import { paths } from '#lib/paths'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { storedSlug } from '#lib/text/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
+import { readBoardOffers } from './queries-board-offers.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
@@ -107,7 +107,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     },
     mayPublish: mayPublishNotes(actor),
     hiddenWords,
-    missing: notes && onBoard ? missingBoardItems(notes.markdown, onBoard) : [],
+    missing: notes && onBoard ? await readBoardOffers(db(), event, notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
     waitsForBoard: waitsForBoard(start),
     mayCloseBoard: waitsForBoard(start) && mayEditNotes(actor, meeting),

@@ -48,5 +48,6 @@ export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('close-board') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),
   z.object({ action: z.literal('unpublish') }),
+  z.object({ action: z.literal('send-now') }),
 ])
 export type NotesAction = z.output<typeof notesActionBody>

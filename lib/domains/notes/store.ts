@@ -43,6 +43,7 @@ export type EventWithNotes = {
     fromBoard: boolean
     updatedAt: Date
     publishedAt: Date | null
+    emailsWaitUntil: Date | null
     extras: NotesExtras
   } | null
 }
@@ -279,12 +280,13 @@ export type NotesChange = {
   extras?: Partial<NotesExtras>
   status?: NotesStatus
   publishedAt?: Date | null
+  emailsWaitUntil?: Date
   now: Date
 }
 
 /** Saves notes, unless they were changed since `revision`. Returns false if they were. */
 export async function updateNotes(tx: Tx, eventId: string, revision: number, change: NotesChange): Promise<boolean> {
-  const { text, extras, status, publishedAt, now } = change
+  const { text, extras, status, publishedAt, emailsWaitUntil, now } = change
   const werePublic = await areTopicsPublic(tx, eventId)
   const saved = await tx.notes.updateMany({
     where: { eventId, revision },
@@ -293,6 +295,8 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
       ...extras,
       ...(status && { status }),
       ...(publishedAt !== undefined && { publishedAt }),
+      ...(emailsWaitUntil && { emailsWaitUntil }),
+      ...(status === 'draft' && { emailsWaitUntil: null }),
       fromBoard: false,
       revision: { increment: 1 },
       updatedAt: now,
@@ -307,7 +311,13 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
 
 /** Unpublishes notes, whatever their revision. Returns false if they were not published. */
 export async function markNotesUnpublished(tx: Tx, eventId: string, now: Date): Promise<boolean> {
-  const data = { status: 'draft', publishedAt: null, revision: { increment: 1 }, updatedAt: now } as const
+  const data = {
+    status: 'draft',
+    publishedAt: null,
+    emailsWaitUntil: null,
+    revision: { increment: 1 },
+    updatedAt: now,
+  } as const
   return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
 }
 

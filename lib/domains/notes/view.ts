@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { EventWithCover } from '#domains/events/pictures/view'
 import type { EventView } from '#domains/events/view'
-import type { MissingItem } from '#domains/notes/text/rules-missing-board-items'
+import type { BoardOffer } from '#domains/notes/text/rules-board-offers'
 import { filterTextsContainedIn, type Phrase, textOfPhrase } from '#domains/notes/text/rules-text-matching'
 import { topicRangesOf } from '#domains/notes/topics/rules'
 import { isShownAsTopic } from '#domains/notes/topics/view-group-blocks-by-label'
@@ -69,7 +69,7 @@ export type NotesForEditor = {
   /** Texts that were hidden or taken back on the board, but are still in the notes. Editors are asked to remove them. */
   hiddenWords: string[]
   /** Items of the closed board that are missing from the saved notes. */
-  missing: MissingItem[]
+  missing: BoardOffer[]
   /** Why notes cannot be started now; null if they can. */
   notYet: string | null
   /** The event has started, and its board is still running. */

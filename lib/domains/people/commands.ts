@@ -1,4 +1,5 @@
-import { enqueueMail, wasMailDropped } from '#domains/mail/outbox'
+import { enqueueMail, wasMailDropped, wasMailQueued } from '#domains/mail/outbox'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { handOver } from '#domains/people/manage/commands-handover'
 import type { Handover } from '#domains/people/manage/schema'
 import { checkMayJoin, checkMayJoinByProvider } from '#domains/people/person/membership'
@@ -279,7 +280,7 @@ function wrongSignInCodeError(left: number): ReturnType<typeof fail> {
 /** Starts a session and ends the sign-in request. */
 async function finishSignIn(
   tx: Tx,
-  request: { id: string; email: string; returnTo: string | null },
+  request: Pick<SignInRequest, 'id' | 'email' | 'returnTo' | 'createdAt'>,
   naming: Naming,
   userAgent: string,
   now: Date,
@@ -289,6 +290,10 @@ async function finishSignIn(
 
   const begun = await beginSession(tx, request, naming, userAgent, now)
   if (!begun.ok) return begun
+
+  // The link that follows a provider's sign-in came in no email, so it says nothing about the mailbox.
+  if (await wasMailQueued(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } }))
+    await unblockConfirmedAddresses(tx, [request])
 
   await store.endSignInRequest(tx, request.id, now)
   await recordConfirmedRequests(tx, [request.email])

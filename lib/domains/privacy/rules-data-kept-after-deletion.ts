@@ -44,6 +44,12 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
   { what: t('The series you’re counted in for by default, and since when.'), columns: ['SeriesRegular.*'] },
   {
     what: t(
+      'When you saved your answers. If you’re counted in by default, each event of the series shows your latest answers until you save new ones.',
+    ),
+    columns: ['Rsvp.answeredAt'],
+  },
+  {
+    what: t(
       'Since when you have each seat. If you’re counted in by default and your seat stays empty twice in a row while people wait, we stop saving you one, and email you.',
     ),
     columns: ['Rsvp.statusSince'],

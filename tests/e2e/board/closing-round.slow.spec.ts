@@ -141,5 +141,22 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await expect.poll(draft).toMatch(/## Takeaways\n(?:\n- [^\n]+)+\n- A late thought\n/)
     await expect(page.getByText('More from the board')).toBeHidden()
   })
+
+  await test.step('Add all brings back nothing that was cut', async () => {
+    const text = page.locator('[name="markdown"]')
+    await page.getByLabel('Notes', { exact: true }).fill((await text.inputValue()).replace('- A late thought', ''))
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await expect(page.getByText('Left out')).toBeVisible()
+    await moderate({ type: 'set-takeaway', text: 'An even later thought' })
+    await page.reload()
+
+    await expect(page.getByRole('button', { name: /A late thought/ })).toBeHidden()
+    await page.getByRole('button', { name: 'Add all' }).click()
+    await expect(text).toHaveValue(/^(?!.*A late thought).*An even later thought/s)
+
+    await page.getByText('Left out').click()
+    await page.getByRole('button', { name: /^Add ?: A late thought/ }).click()
+    await expect(text).toHaveValue(/A late thought/)
+  })
   await Promise.all([phone.context().close(), ...others.map((one) => one.dispose())])
 })

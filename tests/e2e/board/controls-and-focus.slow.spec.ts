@@ -380,7 +380,10 @@ for (const phase of ['collecting', 'voting'])
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
-test('a visitor’s first vote asks for the name on the way', async ({ page, board }) => {
+test('a visitor’s first vote asks for the name on the way, and the focus then follows to the running topic', async ({
+  page,
+  board,
+}) => {
   await board.open('visitor', `#topic-${board.topicId}`)
   await expect(button(page, 'Vote for Tea')).toBeFocused()
   await page.keyboard.press('Enter')
@@ -388,6 +391,9 @@ test('a visitor’s first vote asks for the name on the way', async ({ page, boa
 
   await expect.poll(board.saved).toMatchObject({ me: { name: 'Vera', votes: [board.topicId] } })
   await expect(button(page, 'Voted. Take back your vote for Tea')).toBeFocused()
+
+  await board.discuss()
+  await expect(page.locator('.stage-note').getByRole('heading', { name: 'Tea' })).toBeFocused()
 })
 
 test('the thumbs are one Tab away when their vote opens', async ({ page, board }) => {

@@ -416,6 +416,9 @@ async function publishNotes() {
   await press(phone, 'Save and publish')
   moderatorsTaps.push('Save and publish')
   await expectToRead(phone, 'Published. Everyone can read them now.')
+  await keepScreen(phone, '30 emails wait')
+  await press(phone, 'Send now')
+  await expectToRead(phone, 'The emails are on their way.')
 
   await press(phone, 'Back to the event')
   await tally.expectOnPage(olga, phone, 'came')

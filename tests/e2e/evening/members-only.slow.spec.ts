@@ -288,6 +288,7 @@ async function meet() {
   await press(olga.laptop, 'Edit notes')
   await press(olga.laptop, 'Save and publish')
   await expectToRead(olga.laptop, /^Published\./)
+  await press(olga.laptop, 'Send now')
 }
 
 async function readNotes() {

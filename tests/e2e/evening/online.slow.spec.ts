@@ -333,6 +333,9 @@ async function publishNotes() {
   )
   await press(laptop, 'Save and publish')
   await expectToRead(laptop, 'Published. Everyone can read them now.')
+  await expectToRead(laptop, `We’ll email the notes to ${tally.seats.size} people at`)
+  await press(laptop, 'Send now')
+  await expectToRead(laptop, 'The emails are on their way.')
 
   await cole.phone.goto('/')
   await tally.expectOnPage(cole, cole.phone, 'came', 'going')

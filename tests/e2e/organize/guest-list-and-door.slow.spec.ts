@@ -30,6 +30,15 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
   expect(shown).toContain('The blue door, third floor.')
   expect(shown).not.toContain('4711#')
 
+  await page.goto(`/organize/events/${id}/edit`)
+  await unfold(page, 'Getting there')
+  await page.getByLabel('Door code').fill('4712#')
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await expect(page.getByText('Guests weren’t emailed the new directions or door code.')).toBeVisible()
+  await page.getByRole('link', { name: 'Write a message' }).click()
+  await expect(page.getByRole('heading', { name: 'Write a message' })).toBeVisible()
+  await page.goto(`/organize/events/${id}/guests`)
+
   await page.getByLabel('Search by name or email address').fill('gus')
   await page.getByRole('button', { name: 'Find' }).click()
   await page.getByRole('row').filter({ hasText: email }).getByRole('link', { name: 'Remove' }).click()

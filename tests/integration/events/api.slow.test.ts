@@ -223,6 +223,19 @@ it('closes the board that the notes wait for', async () => {
   expect(await ask(notes.GET, which)).toMatchObject({ notes: { status: 'draft' } })
 })
 
+it('ends the wait of the emails with published notes', async () => {
+  const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
+  const which = { eventId: past.id }
+  await ask(notes.POST, which, { action: 'begin' })
+  expect(await ask(notes.POST, which, { action: 'send-now' })).toBe('not-published')
+  await ask(notes.POST, which, { action: 'publish', revision: 0, markdown: 'Words.' })
+  await db().notes.updateMany({ data: { emailsWaitUntil: new Date('2099-01-01') } })
+
+  expect(await ask(notes.POST, which, { action: 'send-now' })).toBeNull()
+
+  expect(await db().notes.findFirst()).toMatchObject({ emailsWaitUntil: null })
+})
+
 it('saves notes of the greatest length in any script', async () => {
   const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
   const which = { eventId: past.id }

@@ -150,7 +150,12 @@ it('emails imported notes to those who wait for them when an organizer saves the
   expect(await queued()).toEqual([])
   expect(items[0]?.note).toContain('the 1 who asked, save them')
   expect(await getToDos(olga)).toMatchObject([{ kind: 'send-notes', eventId, count: 1 }])
-  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({ guests: 1, asked: 1, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({
+    guests: 1,
+    asked: 1,
+    isQueued: false,
+    waitsUntil: null,
+  })
 
   for (const revision of [1, 2]) {
     valued(await saveNotes(olga, eventId, { markdown: '## Raft\n\n- It elects.', revision }))
@@ -158,5 +163,10 @@ it('emails imported notes to those who wait for them when an organizer saves the
     await runDueJobs()
     expect((await queued()).sort()).toEqual([`event-thanks ${ana.email}`, 'notes-sent gus@example.org'])
   }
-  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({ guests: 0, asked: 0, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({
+    guests: 0,
+    asked: 0,
+    isQueued: false,
+    waitsUntil: null,
+  })
 })

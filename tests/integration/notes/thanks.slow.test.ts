@@ -180,7 +180,12 @@ it('thanks people who came without a seat', async () => {
     db().rsvp.updateMany({ where: { person: { name: { in: names } } }, data: { status: 'waitlisted', ...data } })
   await waited(['Bo'], { cameAt: event.startsAt })
   await waited(['Cy'], {})
-  expect(await getThankYouRecipientCount(olga, event.id)).toEqual({ guests: 2, asked: 0, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, event.id)).toEqual({
+    guests: 2,
+    asked: 0,
+    isQueued: false,
+    waitsUntil: null,
+  })
   await publish(olga, event)
   await emailNotesToGuests(event.id)
   await deliver()

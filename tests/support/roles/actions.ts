@@ -228,6 +228,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: ownModerator.replaceAll('not-your-notes', 'not-moderator'),
     send: ({ past: { id } }) => ({ eventId: id }),
   },
+  'organize/events/[id]/notes/actions.ts sendNow': {
+    cells: organizersOnly,
+    send: ({ noted: { id } }) => ({ eventId: id }),
+  },
   'organize/events/[id]/notes/actions.ts writeNotes': {
     cells: ownModerator,
     send: ({ event: { id } }) => ({ eventId: id, revision: '0', markdown: 'Words.', intent: 'save' }),

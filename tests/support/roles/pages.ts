@@ -143,6 +143,10 @@ export const pageRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     at: ({ event }) => `/organize/events/${event.id}/send-topics`,
   },
+  'organize/events/[id]/notes/thank-you/page.tsx': {
+    cells: organizersOnly,
+    at: ({ event }) => `/organize/events/${event.id}/notes/thank-you`,
+  },
   'organize/events/[id]/notes/page.tsx': {
     cells: ownModerator,
     at: ({ event }) => `/organize/events/${event.id}/notes`,

@@ -164,6 +164,10 @@ export const sitePages: Readonly<Record<string, Seen>> = {
     by: ['organizer'],
     at: ({ event }) => [paths.organizeSendTopics(event.id)],
   },
+  'organize/events/[id]/notes/thank-you/page.tsx': {
+    by: ['organizer'],
+    at: ({ event }) => [paths.organizeThankYou(event.id)],
+  },
   'organize/events/[id]/notes/page.tsx': { by: ['organizer'], at: ({ event }) => [paths.organizeNotes(event.id)] },
 }
 

@@ -21,6 +21,7 @@ const event = (change: object) =>
 const nothing = async () => undefined
 const member = {
   name: 'Mo',
+  email: 'mo@example.org',
   acts: { rsvp: nothing, cancel: nothing, undo: nothing },
   subscribed: false,
   nameChoice: null,

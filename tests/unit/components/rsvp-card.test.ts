@@ -10,7 +10,12 @@ const shown = (change: Partial<RsvpCardProps>) =>
   renderToStaticMarkup(
     createElement(RsvpCard, {
       ...props,
-      member: { name: 'Ana', acts: { rsvp: nothing, cancel: nothing, undo: nothing }, roles: [] },
+      member: {
+        name: 'Ana',
+        email: 'ana@example.org',
+        acts: { rsvp: nothing, cancel: nothing, undo: nothing },
+        roles: [],
+      },
       remembered: null,
       later: false,
       ...change,
@@ -96,5 +101,13 @@ it('asks a member for a topic unless the board is closed', () => {
 
   expect(shown({ board: null })).toContain('Got a topic?')
   expect(withBoard('before')).toContain('Got a topic?')
-  expect(withBoard('closed')).toContain('We’ll email you the details.</p>')
+  expect(withBoard('closed')).toContain('We email the details')
+  expect(withBoard('closed')).not.toContain('Got a topic?')
+})
+
+it('shows a member which address gets the details, before and after their RSVP', () => {
+  const going = { ...event, mine: { state: 'going' } } as unknown as RsvpCardProps['event']
+
+  for (const change of [{}, { event: going }])
+    expect(shown(change)).toMatch(/details to <bdi>ana@example.org<\/bdi>.*href="\/settings#address"/)
 })

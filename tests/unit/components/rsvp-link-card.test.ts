@@ -179,3 +179,23 @@ it.each([
     expected,
   )
 })
+
+it('offers the typed name, unselected, only to someone who may change it and has no RSVP', () => {
+  const box = (mayActForGuest: boolean, rsvp: object | null) =>
+    shown({ state: 'unconfirmed', mayActForGuest, known: { otherName: 'Ana Lima', rsvp } }).match(
+      /<input[^>]*name="useTypedName"[^>]*>/,
+    )?.[0]
+
+  expect(box(true, null)).not.toContain('checked')
+  expect([box(false, null), box(true, { state: 'going', plusOnes: 0 })]).toEqual([undefined, undefined])
+})
+
+it('fills a regular’s form with their earlier answer, and says so', () => {
+  const questions = [{ text: 'Access needs?', choices: [], formerTexts: [] }]
+  const earlierAnswers = [{ question: 'Access needs?', answer: 'No steps' }]
+
+  const page = shown({ earlierAnswers, event: { ...event, questions, plusOnes: 0 } })
+
+  expect(page).toContain('value="No steps"')
+  expect(page).toContain('your earlier answer')
+})

@@ -10,6 +10,7 @@ it('finds the fields of objects, unions and wrapped schemas', () => {
   const rsvp = [
     'action',
     'name',
+    'useTypedName',
     'moveVotes',
     'asPlusOne',
     'topic',

@@ -74,6 +74,7 @@ function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProp
 
   return {
     name: actor.name,
+    email: actor.email,
     acts: actions,
     subscribed: page.subscribed ?? false,
     nameChoice: page.nameChoice,

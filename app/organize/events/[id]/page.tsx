@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
 import { EventOverviewCard } from '#app/organize/event-overview-card.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
@@ -33,11 +34,12 @@ export default async function OrganizeEventPage({
   const restoring =
     event.status === 'cancelled' ? await previewEditOrStatusChange(actor, id, { action: 'restore' }) : null
 
-  const { done } = await searchParams
+  const { done, directions } = await searchParams
   const success = done === 'published' && past ? 'published-past' : done
 
   return (
     <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={success}>
+      <DirectionsNotice directions={directions} place={event.place} savedId={id} />
       <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
           <bdi>{event.title}</bdi>

@@ -1,6 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { directionsQueryOf } from '#app/organize/directions-notice.tsx'
 import { isRepeating, repeatPatternOfForm } from '#components/events/series/repeat-values.ts'
 import type { SeriesState } from '#components/events/series/series-form-values.ts'
 import { type FormState, formValues } from '#components/ui/form/form-state.ts'
@@ -33,10 +34,10 @@ export async function saveNewEvent(_before: FormState, form: FormData): Promise<
     )
     if (!series.ok) return { failure: series.failure, values }
     if ('plan' in series.value) return { failure: null, values, ...series.value }
-    redirect(`${paths.organizeSeries(series.value.id)}?done=series-created`)
+    redirect(`${paths.organizeSeries(series.value.id)}?done=series-created${directionsQueryOf(extras)}`)
   }
   const { copyOf } = copiedFrom.parse(values)
   const made = await runAction((actor) => createEvent(actor, event.value, copyOf, extras))
   if (!made.ok) return { failure: made.failure, values }
-  redirect(`${paths.organizeEvent(made.value.id)}?done=created`)
+  redirect(`${paths.organizeEvent(made.value.id)}?done=created${directionsQueryOf(extras)}`)
 }

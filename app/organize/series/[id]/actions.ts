@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { directionsQueryOf } from '#app/organize/directions-notice.tsx'
 import { runForm } from '#app/run-form'
 import { stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
 import {
@@ -58,7 +59,9 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (!saved.ok && saved.failure.code === 'edited-meanwhile')
     return mergeWithSavedSeries(values, which.value.id, saved.failure)
   if (!saved.ok) return refused(saved.failure)
-  return redirectToSeries(which.value.id)
+
+  const wasEmailed = plan.value.emails > 0 && choices.value.emailGuests !== false
+  return redirectToSeries(which.value.id, `series-saved${directionsQueryOf(extras, wasEmailed)}`)
 }
 
 /** After an edit conflict, merges the series that another organizer has saved into the form's values. */

@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { answerQuestion } from '#app/organize/actions'
+import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
 import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
 import { ResumeNotice } from '#components/events/series/resume-notice.tsx'
@@ -46,7 +47,7 @@ export default async function SeriesPage({
     actor,
     series.dates.flatMap(({ event }) => event?.id ?? []),
   )
-  const { done, at } = await searchParams
+  const { done, at, directions } = await searchParams
   const pattern = patternOf(series.rule)
   const rhythm = describePattern(pattern)
   const lead = pattern.until
@@ -62,6 +63,7 @@ export default async function SeriesPage({
     <Page className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={done} />
+      <DirectionsNotice directions={directions} place={series.place} savedId={id} />
       <PageHeader
         kicker={t('Series')}
         title={seriesName(series.title)}

@@ -1,6 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { directionsQueryOf } from '#app/organize/directions-notice.tsx'
 import type { SeriesState } from '#components/events/series/series-form-values.ts'
 import { formValues } from '#components/ui/form/form-state.ts'
 import { previewOrCreateSeries, readEventForm } from '#domains/events/edit/submit'
@@ -14,5 +15,5 @@ export async function saveNewSeries(_before: SeriesState, form: FormData): Promi
   const series = await previewOrCreateSeries(values, extras)
   if (!series.ok) return { failure: series.failure, values }
   if ('plan' in series.value) return { failure: null, values, ...series.value }
-  redirect(`${paths.organizeSeries(series.value.id)}?done=series-created`)
+  redirect(`${paths.organizeSeries(series.value.id)}?done=series-created${directionsQueryOf(extras)}`)
 }

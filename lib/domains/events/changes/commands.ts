@@ -1,5 +1,6 @@
 import { clearCheckIns } from '#domains/events/attendance/store'
 import { findUnusedEventSlug } from '#domains/events/commands-slugs'
+import { enqueueThankYouJob } from '#domains/events/feedback/store'
 import { lockAnnouncement } from '#domains/events/invitations/store'
 import { clearDeclines } from '#domains/events/invitations/store-cant-make-it'
 import { dropWaitingMessageMails } from '#domains/events/messages/store-waiting'
@@ -144,7 +145,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)
   for (const { id } of plan.droppedMessages) await dropWaitingMessageMails(tx, id)
   if (plan.clearsRsvpPageMessages) await store.clearRsvpPageMessages(tx, eventId)
-  if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
+  if (thanksAt) await enqueueThankYouJob(tx, eventId, thanksAt)
   // The webhook `event.published` is enqueued by a database trigger, not here.
   if (plan.webhook === 'event.changed') {
     const fact = { kind: plan.webhook, subjectId: eventId, status: after.status, at: now.toISOString() }

@@ -84,6 +84,10 @@ async function changeCover(tx: Tx, owner: CoverOwner, extras: CoverAndVenue): Pr
   return ok(null)
 }
 
+export function changesDirectionsOrDoorCode(extras: CoverAndVenue): boolean {
+  return extras.directions !== extras.directionsWas || extras.doorCode !== extras.doorCodeWas
+}
+
 async function changeVenue(tx: Tx, place: string, extras: CoverAndVenue): Promise<Result<null>> {
   const { directions, doorCode, photoId, photoAlt } = extras
   const changed = {

@@ -1,4 +1,5 @@
 import { inviteesSql } from '#domains/events/invitations/store-invitees'
+import { hasSavedAnswersSql } from '#domains/events/regulars/store-earlier-answers'
 import { hasNotesOrDraftSql } from '#domains/events/store-has-notes-sql'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -18,7 +19,7 @@ const hasInvitations = Prisma.sql`(EXISTS (SELECT 1 FROM "Invitation" i WHERE i.
   OR EXISTS (SELECT 1 FROM ${invitedImportedGuests(Prisma.sql`e."id"`)}))`
 
 const hasEmailedGuestsOrRoles = Prisma.sql`(EXISTS (SELECT 1 FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE r."eventId" = e."id"
-    AND (NOT r."invitationDue" OR r."sequence" >= 0 OR r."answers" <> '[]' OR EXISTS (
+    AND (NOT r."invitationDue" OR r."sequence" >= 0 OR ${hasSavedAnswersSql('r')} OR EXISTS (
       SELECT 1 FROM "OutgoingMail" m WHERE m."recipient" = p."email" AND strpos(m."payload"::text, r."id"::text) > 0)))
   OR EXISTS (SELECT 1 FROM "RsvpRequest" r WHERE r."eventId" = e."id")
   OR EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id")

@@ -37,6 +37,7 @@ export async function getGuestList(actor: Actor, id: string): Promise<Result<{ g
         cameOnline: _online,
         stillComing: _stillComing,
         heldTopics: _topics,
+        earlierAnswers: _earlier,
         offeredUntil,
         ...guest
       }) => ({

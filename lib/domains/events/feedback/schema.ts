@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { prose } from '#lib/text/schemas'
-import { dayMs } from '#lib/time/lengths'
+import { dayMs, minuteMs } from '#lib/time/lengths'
 import { t, tField } from '#lib/translation/t'
 
 const ratingError = () => t('Choose a number from 1 to 5.')
@@ -33,11 +33,15 @@ export type FeedbackLinkAction = z.output<typeof feedbackBody>
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
 export const thanksWindowMs = 30 * dayMs
 
+/** In ms: how long emails with the notes wait after publishing in the editor, so that a mistake can be corrected. */
+export const notesEmailWaitMs = 10 * minuteMs
+
 /**
  * How many people still wait for the email with the notes: `guests`, and others who `asked` for the notes, also by
- * saying no. `isQueued` is true if that email is already scheduled.
+ * saying no. `isQueued` is true if that email is already scheduled. `waitsUntil` is set for the first minutes after publishing
+ * in the editor.
  */
-export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
+export type PendingThanks = { guests: number; asked: number; isQueued: boolean; waitsUntil: Date | null }
 
 export function feedbackTokenScope(guest: { eventId: string; email: string }): TokenScope {
   return { purpose: 'feedback', subject: `${guest.eventId} ${guest.email}`, generation: 0 }

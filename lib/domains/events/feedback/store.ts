@@ -4,6 +4,7 @@ import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
+import { enqueueJob } from '#lib/jobs/queue'
 import { type PendingThanks, thanksWindowMs } from './schema.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
@@ -43,6 +44,35 @@ const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
    WHERE r."eventId" = ${eventId}::uuid AND ${isDueThanks}`
 
+/** SQL: until when the emails with the notes of event `e` wait after publishing. Null if they don't, or no longer. */
+const waitsUntil = Prisma.sql`(SELECT n."emailsWaitUntil" FROM "Notes" n
+  WHERE n."eventId" = e."id" AND n."emailsWaitUntil" > clock_timestamp())`
+
+/** SQL: whether event `e` and its notes are published, and the wait after publishing is over. */
+export const notesMayBeEmailed = Prisma.sql`(event_is_published(e) AND ${waitsUntil} IS NULL
+  AND EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'))`
+
+export async function mayEmailNotes(tx: Tx, eventId: string): Promise<boolean> {
+  const rows = await tx.$queryRaw<
+    unknown[]
+  >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesMayBeEmailed}`
+  return rows.length > 0
+}
+
+/** What is still ahead of the emails with the notes: the end of the wait, and the later of that and the event's end. */
+export async function readNotesEmailTimes(
+  tx: Tx,
+  eventId: string,
+): Promise<{ waitsUntil: Date | null; thanksAt: Date | null }> {
+  const [times = { waitsUntil: null, thanksAt: null }] = await tx.$queryRaw<
+    { waitsUntil: Date | null; thanksAt: Date | null }[]
+  >`
+    SELECT ${waitsUntil} AS "waitsUntil",
+           greatest(${waitsUntil}, CASE WHEN e."overAt" > clock_timestamp() THEN e."overAt" END) AS "thanksAt"
+      FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+  return times
+}
+
 /**
  * Marks up to `limit` guests as thanked by email, and returns them. It waits for locked rows instead of skipping them,
  * because the job runs only once. A skipped guest would get no thank-you email: at most, the email for people who
@@ -56,7 +86,7 @@ export async function markNextGuestsThanked(
   return tx.$queryRaw`
     WITH due AS (
       SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
-         AND EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+         AND ${notesMayBeEmailed}
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r)
     UPDATE "Rsvp" r SET "thankedAt" = clock_timestamp() FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`
@@ -82,18 +112,26 @@ export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int
     SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId" JOIN "Event" e ON e."id" = r."eventId"
      WHERE p."email" = q."email" AND ${isDueThanks}))`
 
+const thanksKeyPrefix = 'thanks:'
+
+/** Schedules the job `thank-guests`, or moves it if it is already queued. Without `runAt`, it runs at once. */
+export function enqueueThankYouJob(tx: Tx, eventId: string, runAt: Date | null): Promise<void> {
+  return enqueueJob(tx, 'thank-guests', { eventId }, { key: thanksKeyPrefix + eventId, ...(runAt && { runAt }) })
+}
+
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
-export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
+export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = ${thanksKeyPrefix}::text || e."id")`
 
 /** After a rehearsal: cancels the scheduled thank-you, and lets those who got its notes on request get the real ones. */
 export async function resetNotesEmails(tx: Tx, eventId: string): Promise<void> {
-  await tx.$executeRaw`SELECT FROM graphile_worker.remove_job(${`thanks:${eventId}`})`
+  await tx.$executeRaw`SELECT FROM graphile_worker.remove_job(${thanksKeyPrefix + eventId})`
   await tx.notesRequest.updateMany({ where: { eventId }, data: { sentAt: null } })
 }
 
 export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
   const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
-    SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+    SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued", ${waitsUntil} AS "waitsUntil"
+      FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row ? { ...row, guests: await countUnthankedGuests(eventId) } : null
 }
 
@@ -105,7 +143,7 @@ export async function countOpenNotesRequests(tx: Tx): Promise<Map<string, number
   return new Map(rows.map(({ id, asked }) => [id, asked]))
 }
 
-/** Marks a guest as not thanked, because the notes were unpublished first. Publishing them again sends the email. */
+/** Marks a guest as not thanked, because their email was dropped. It is sent once the notes may be emailed again. */
 export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }

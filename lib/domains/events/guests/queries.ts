@@ -1,6 +1,7 @@
 import { countAttendanceSoFar } from '#domains/events/attendance/store'
 import { listMyRsvps } from '#domains/events/lists/store'
 import { mayEditEvents } from '#domains/events/policy'
+import { readEarlierAnswers } from '#domains/events/regulars/store-earlier-answers'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import { type Question, questionsOf } from '#domains/events/rules-rsvp-questions'
@@ -10,6 +11,7 @@ import { listLatestGuestNames, listPublicGuestNames } from '#domains/events/stor
 import type { UpcomingRsvp } from '#domains/events/view'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
@@ -18,7 +20,22 @@ import type { GuestListFilter, GuestListOptions, GuestsPage, ManagedGuest } from
 /** A page of an event's guest list, for organizers. Moderators of a published event get it without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await checkMaySeeGuests(actor, eventId)
-  return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
+  if (!event.ok) return event
+
+  const page = await store.listGuestsPage(eventId, query, actor)
+  return ok({ ...page, guests: await withEarlierAnswers(event.value, page.guests) })
+}
+
+async function withEarlierAnswers(event: Event, guests: ManagedGuest[]): Promise<ManagedGuest[]> {
+  const earlier = await readEarlierAnswers(
+    event,
+    guests.map(({ id }) => id),
+  )
+
+  return guests.map((guest) => {
+    const earlierAnswers = earlier.get(guest.id)
+    return earlierAnswers ? { ...guest, earlierAnswers } : guest
+  })
 }
 
 /** All guests of an event, with its slug and questions. Moderators get no email addresses. */
@@ -32,7 +49,7 @@ export async function getAllGuests(
   return ok({
     slug: event.value.slug,
     questions: questionsOf(event.value),
-    guests: await store.listAllGuests(eventId, actor, show),
+    guests: await withEarlierAnswers(event.value, await store.listAllGuests(eventId, actor, show)),
   })
 }
 

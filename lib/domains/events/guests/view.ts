@@ -70,6 +70,8 @@ export type ManagedGuest = {
   wanted: SeatMode | null
   plusOnes: number
   answers: Answer[]
+  /** For a regular who has saved no answers for this event: their latest in its series. */
+  earlierAnswers?: Answer[]
   /** The guest's topics that are held back until the RSVP is approved. Empty under the Chatham House Rule. */
   heldTopics: string[]
   offeredUntil: Date | null

@@ -14,6 +14,7 @@ import { maySeeEvent } from '#domains/events/policy'
 import { describePattern, patternOf } from '#domains/events/recurrence/rules'
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import { listSeriesForMember } from '#domains/events/regulars/store'
+import { readEarlierAnswers } from '#domains/events/regulars/store-earlier-answers'
 import { hasFewerReminders } from '#domains/events/reminders/store'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import type { EventRole } from '#domains/events/roles/rules'
@@ -165,7 +166,7 @@ export type RsvpLinkView = {
   personId: string | null
   email: string
   name: string
-  /** Set if the RSVP is unconfirmed and the site already has a name for its address. Confirming keeps that name. */
+  /** Set if the RSVP is unconfirmed and the site already has a name for its address. Confirming keeps that name by default. */
   known: {
     /** The name typed in the RSVP form, if it differs from the name that the site already has. */
     otherName: string | null
@@ -177,6 +178,8 @@ export type RsvpLinkView = {
   plusOnes: number
   /** The guest's answers to the event's RSVP questions. Null if the guest has not seen the questions. */
   answers: Answer[] | null
+  /** For a regular who has saved no answers for this event: their latest in its series. */
+  earlierAnswers?: Answer[] | undefined
   /** Whether the unconfirmed request asks for emails about future events. */
   subscribe: boolean
   /** The place on the waitlist, from 1. */
@@ -216,6 +219,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     ...boardAndEventPathsOf(row, givesSeat ? rsvp : null),
     state: rsvp && person && !awaitsConfirm ? guestState(rsvp, person) : 'unconfirmed',
     heldTopics: await visibleHeldTopicsOf(actor, rsvp, row),
+    earlierAnswers: rsvp ? (await readEarlierAnswers(row, [rsvp.personId])).get(rsvp.personId) : undefined,
     givesSeat,
     undo: rsvp && (await previewCancellationUndo(rsvp)),
     roles: rsvp ? await listRolesLostOnCancel(event.id, rsvp.personId) : [],

@@ -14,6 +14,7 @@ import {
 } from '#domains/events/seats-and-waitlist/commands-seat-or-waitlist'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvps } from '#domains/events/store'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { personBlockedError } from '#domains/people/person/rules'
 import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#domains/people/person/store'
 import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
@@ -38,7 +39,7 @@ import {
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &
-  OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined; moveVotes?: boolean | undefined }
+  OwnSeatChoices & { [Choice in 'subscribe' | 'asPlusOne' | 'moveVotes' | 'useTypedName']?: boolean | undefined }
 
 /** One click on Confirm. It carries the client's IP `address`, since batches run outside the HTTP request. */
 type ConfirmAttempt = LinkContext & {
@@ -64,8 +65,8 @@ const confirmBatched = batchRsvpsByEvent(confirmRsvpBatch)
 
 /**
  * Confirms an RSVP request: seats or waitlists the guest, emails them about it, proposes their topic, and may sign them
- * in. Idempotent, and a person never gets two RSVPs to one event. The name in the request never replaces a saved name,
- * because anyone can submit the form with someone else's email address.
+ * in. Idempotent, and a person never gets two RSVPs to one event. The name in the request replaces a saved name only with
+ * `useTypedName`, because anyone can submit the form with someone else's email address.
  */
 export async function confirmRsvp(
   actor: Actor,
@@ -98,6 +99,11 @@ async function confirmRsvpBatch(
 
   const matched = await matchRequests(tx, eventId, locked)
   if (!matched.ok) return matched
+
+  await unblockConfirmedAddresses(
+    tx,
+    matched.value.map(({ request }) => request),
+  )
 
   const seated = await seatGuests(tx, seats, matched.value)
   if (!seated.ok) return seated
@@ -221,7 +227,7 @@ async function finishGuest(
     hasSession: actor.kind === 'member',
   })
 
-  const profile = { ...input, name: person.name || input.name }
+  const profile = { ...input, name: nameAfterConfirming(attempt) }
   const saved = await saveGuestNameAndTopic(tx, actor, person, profile, {
     eventId,
     // The topic gets this id. The request's id is in the guest's links, and would reveal them as its author.
@@ -238,4 +244,11 @@ async function finishGuest(
   if (signsIn) return ok({ session: { id: newId(), email } })
   if (earlierRsvp) return ok({ ...noSession, outcome: input.asPlusOne ? 'plus-one' : 'unchanged' })
   return ok(noSession)
+}
+
+/** If the address already has an RSVP, another typed name is more likely that of a second person. */
+function nameAfterConfirming({ person, input, request, earlierRsvp }: MatchedAttempt): string | undefined {
+  if (input.useTypedName && !earlierRsvp && request.name) return request.name
+
+  return person.name || input.name
 }

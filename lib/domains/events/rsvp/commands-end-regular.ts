@@ -1,4 +1,5 @@
 import { hasRegularLeft } from '#domains/events/regulars/rules'
+import { hasSavedAnswers } from '#domains/events/regulars/rules-earlier-answers'
 import { isRegular, listUpcomingEventIds, removeRegular } from '#domains/events/regulars/store'
 import { listDatesOfRegular, listRegularsToCheck, type Regular } from '#domains/events/regulars/store-dates'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
@@ -34,8 +35,7 @@ async function deleteUnannouncedSeat(tx: Tx, eventId: string, personId: string):
 
   const where = { eventId, personId }
   const hasRole = (await tx.eventRole.count({ where })) + (await tx.eventModerator.count({ where })) > 0
-  const hasAnswers = Array.isArray(rsvp.answers) && rsvp.answers.length > 0
-  if (!hasRole && !hasAnswers && rsvp.plusOnes === 0) await deleteLockedRsvp(tx, rsvp, seats.now)
+  if (!hasRole && !hasSavedAnswers(rsvp) && rsvp.plusOnes === 0) await deleteLockedRsvp(tx, rsvp, seats.now)
 }
 
 /** Sends no email. Idempotent. */

@@ -1,6 +1,13 @@
+import { hasSavedAnswers } from '#domains/events/regulars/rules-earlier-answers'
 import { markStillComing } from '#domains/events/reminders/store'
 import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline } from '#domains/events/rules'
-import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#domains/events/rules-rsvp-questions'
+import {
+  type Answer,
+  type AnswerFields,
+  checkRsvpAnswers,
+  didFormShowQuestions,
+  questionsOf,
+} from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { fillFreeSeatsFromWaitlist, seatWhileWaiting } from '#domains/events/seats-and-waitlist/commands'
 import {
@@ -136,15 +143,25 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   return ok(null)
 }
 
-/** Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept. */
-export async function saveRsvpAnswersByLink(tx: Tx, text: string, given: AnswerFields): Promise<Result<null>> {
+/**
+ * Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept.
+ * @param isAboutAnswers - false if the request only changes something else, which mustn't hide a regular's earlier answers
+ */
+export async function saveRsvpAnswersByLink(
+  tx: Tx,
+  text: string,
+  given: AnswerFields,
+  isAboutAnswers = true,
+): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
+
   const answers = checkRsvpAnswers(questionsOf(seats.event), given, rsvp.answers as Answer[])
   if (!answers.ok) return answers
-  await saveAnswers(tx, rsvp.id, answers.value)
+
+  if (isAboutAnswers || hasSavedAnswers(rsvp)) await saveAnswers(tx, rsvp.id, answers.value, seats.now)
   return ok(null)
 }
 
@@ -154,7 +171,7 @@ export async function saveAnswersAndPlusOnes(
   { plusOnes, ...given }: AnswerFields & { plusOnes?: number | undefined },
 ): Promise<Result<null>> {
   const party = plusOnes === undefined ? ok(null) : await changePlusOnes(tx, text, plusOnes)
-  return party.ok ? saveRsvpAnswersByLink(tx, text, given) : party
+  return party.ok ? saveRsvpAnswersByLink(tx, text, given, didFormShowQuestions(given)) : party
 }
 
 function allSeatsTakenError(hasSeat: boolean, mode: SeatMode) {

@@ -85,7 +85,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
     if (!answers.ok) return answers
 
     if (known && known.status !== 'cancelled') {
-      await saveAnswersAndTimeZone(tx, known.id, answers.value, timeZone)
+      await saveAnswersAndTimeZone(tx, known.id, { answers: answers.value, timeZone, now })
       admitted.push({ ...guest, rsvpId: known.id, status: known.status, isNew: false })
       continue
     }
@@ -101,7 +101,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
     const queuedAt = new Date(queueEnd.getTime() + index)
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
-      await saveAnswersAndTimeZone(tx, id, answers.value, timeZone)
+      await saveAnswersAndTimeZone(tx, id, { answers: answers.value, timeZone, now })
       if (!seat.awaitsApproval) await enqueuePendingRsvpTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
@@ -159,10 +159,9 @@ const partyOf = (event: LockedSeats['event'], { mode, plusOnes }: Pick<Seat, 'mo
 async function saveAnswersAndTimeZone(
   tx: Tx,
   id: string,
-  answers: readonly Answer[],
-  timeZone: string | null,
+  { answers, timeZone, now }: { answers: readonly Answer[]; timeZone: string | null; now: Date },
 ): Promise<void> {
-  if (answers.length > 0) await saveAnswers(tx, id, answers)
+  if (answers.length > 0) await saveAnswers(tx, id, answers, now)
   if (timeZone) await saveGuestTimeZone(tx, id, timeZone)
 }
 

@@ -96,8 +96,8 @@ export async function cancelAllModeSwitches(tx: Tx, eventId: string): Promise<vo
   })
 }
 
-export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[]): Promise<void> {
-  await tx.rsvp.update({ where: { id }, data: { answers: asPrismaJson(answers) } })
+export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[], now: Date): Promise<void> {
+  await tx.rsvp.update({ where: { id }, data: { answers: asPrismaJson(answers), answeredAt: now } })
 }
 
 /** Gives an existing RSVP a seat or a place on the waitlist. Pass `queuedAt` only to change its waitlist position. */

@@ -250,6 +250,7 @@ export const recordSchemas = {
     awaitsApproval: flag,
     heldTopics: list,
     answers: z.array(z.object({ question: text, answer: text })),
+    answeredAt: instant.nullable().default(null),
     named: flag,
     refusedName: flag.default(false),
     timeZone: timeZone.nullable(),

@@ -1,8 +1,9 @@
 import { listModeratorEmails } from '#domains/events/store'
 import { enqueueMails } from '#domains/mail/outbox'
+import { readBoardOffers } from '#domains/notes/queries-board-offers'
 import * as store from '#domains/notes/store'
 import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#domains/notes/text/rules'
-import { missingBoardItems } from '#domains/notes/text/rules-missing-board-items'
+import { newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { deleteVersionsUnlessBeingEdited, saveVersion } from '#domains/site/store-text-versions'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -12,14 +13,16 @@ import { versionOwnerOf } from './commands-with-history.ts'
 
 /**
  * Drafts the notes from a board that was just closed. If someone has already saved a draft, it is kept, and the editors
- * get an email if it lacks items from the board.
+ * get an email if the board has new items.
  */
 export async function draftNotesFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
-    if (missingBoardItems(meeting.notes.markdown, board).length > 0)
-      await emailNotesReviewRequest(tx, meeting, board, true)
+
+    const { markdown } = meeting.notes
+    const offers = await readBoardOffers(tx, meeting.event, markdown, board)
+    if (newOffersOf(markdown, offers).length > 0) await emailNotesReviewRequest(tx, meeting, board, true)
   })
 }
 

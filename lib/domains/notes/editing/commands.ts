@@ -1,3 +1,4 @@
+import { notesEmailWaitMs } from '#domains/events/feedback/schema'
 import { noSuchEvent } from '#domains/events/rules'
 import { lockEvent } from '#domains/events/store'
 import { saveBoardPrivacy } from '#domains/notes/board-privacy'
@@ -78,6 +79,28 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
   return saveNotesWithIntent(actor, eventId, input, 'publish')
 }
 
+/** Like `publishNotes`, but the emails with the notes wait ten minutes, in which the editor can still correct them. */
+export async function publishNotesInEditor(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+  return saveNotesWithIntent(actor, eventId, input, 'publish-and-wait')
+}
+
+/** Send now: ends the wait after publishing. Thank-yous still wait for the event's end. Idempotent. */
+export async function sendNotesEmailsNow(actor: Actor, eventId: string): Promise<Result<null>> {
+  if (!mayPublishNotes(actor)) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
+
+  return transaction(async (tx) => {
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
+    if (!meeting.ok) return meeting
+
+    const where = { eventId, status: 'published' } as const
+    const { count } = await tx.notes.updateMany({ where, data: { emailsWaitUntil: null } })
+    if (count === 0) return notPublished()
+
+    await scheduleThankYouEmails(tx, eventId)
+    return ok(null)
+  })
+}
+
 /**
  * Unpublishes notes, and saves `input` if there is one. Without `input` there is no saving and no revision check, so
  * unpublishing works even when the form’s text can't be saved.
@@ -101,13 +124,14 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
 }
 
 /** What the editor asked for. `draft` saves only while the notes are unpublished. */
-type Intent = 'draft' | 'save' | 'publish' | 'unpublish'
+type Intent = 'draft' | 'save' | 'publish' | 'publish-and-wait' | 'unpublish'
 
 /** For each intent: the status that it sets, if any, and its name in the audit log. */
 const effects = {
   draft: { newStatus: null, act: 'notes-saved' },
   save: { newStatus: null, act: 'notes-saved' },
   publish: { newStatus: 'published', act: 'notes-published' },
+  'publish-and-wait': { newStatus: 'published', act: 'notes-published' },
   unpublish: { newStatus: 'draft', act: 'notes-withdrawn' },
 } as const satisfies Record<Intent, { newStatus: NotesStatus | null; act: string }>
 
@@ -132,7 +156,7 @@ async function saveNotesWithIntent(
     const isCurrent = checkNotChangedMeanwhile(notes, input.revision, intent)
     if (!isCurrent.ok) return isCurrent
 
-    const change = await prepareChange(tx, notes, input, newStatus)
+    const change = await prepareChange(tx, notes, input, intent)
     if (!change.ok) return change
 
     const authorId = actor.kind === 'member' ? actor.id : null
@@ -142,17 +166,11 @@ async function saveNotesWithIntent(
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
 
     // On every save, since some recipients may not have the notes yet, such as after an import.
-    if ((newStatus ?? notes.status) === 'published') await thankGuestsWhenOver(tx, eventId)
+    if ((newStatus ?? notes.status) === 'published') await scheduleThankYouEmails(tx, eventId)
 
     await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
   })
-}
-
-/** Reads `overAt` again, because publishing ends a meeting that runs over. */
-async function thankGuestsWhenOver(tx: Tx, eventId: string): Promise<void> {
-  const { overAt } = await tx.event.findUniqueOrThrow({ where: { id: eventId }, select: { overAt: true } })
-  await scheduleThankYouEmails(tx, eventId, overAt)
 }
 
 /** Only organizers publish, or change published notes. Note-takers can't change who reads the board either. */
@@ -196,8 +214,9 @@ async function prepareChange(
   tx: Tx,
   notes: SavedNotes,
   input: NotesInput,
-  newStatus: NotesStatus | null,
+  intent: Intent,
 ): Promise<Result<store.NotesChange & { text: Rendered }>> {
+  const { newStatus } = effects[intent]
   const text = renderNotesMarkdown(input.markdown)
   if (!text.ok) return text
 
@@ -213,6 +232,7 @@ async function prepareChange(
     extras: extras.value,
     now,
     ...(newStatus && { status: newStatus, publishedAt: publishedAtForStatus(notes, newStatus, now) }),
+    ...(intent === 'publish-and-wait' && { emailsWaitUntil: new Date(+now + notesEmailWaitMs) }),
   })
 }
 

@@ -1,29 +1,44 @@
-import { markNextGuestsThanked, notesAreQueued } from '#domains/events/feedback/store'
+import {
+  enqueueThankYouJob,
+  markNextGuestsThanked,
+  notesAreQueued,
+  readNotesEmailTimes,
+} from '#domains/events/feedback/store'
 import { enqueueMails, mailBatchSize } from '#domains/mail/outbox'
-import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { enqueueJob } from '#lib/jobs/queue'
+import { lockNotes } from '#domains/notes/store'
+import { db, type Tx, transaction } from '#lib/db/client'
 import { sendRequestedNotes } from './email-requests.ts'
 
 /** Emails the published notes once to guests, and to everyone who requested them. Idempotent, even with two workers. */
 export async function emailNotesToGuests(eventId: string): Promise<void> {
-  const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
-  // Run again later if the event isn't over: its board may have been reopened since this job was scheduled.
-  if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThankYouEmails(db(), eventId, event.overAt)
+  await postponeIfTooEarly(eventId)
   while ((await enqueueThankYouEmailBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }
 
-/** Schedules the job `thank-guests`, or reschedules it if it is already queued. */
-export function scheduleThankYouEmails(tx: Tx, eventId: string, runAt: Date): Promise<void> {
-  return enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt })
+/** Closing the board starts the job at once, and reopening it moves the event's end. */
+function postponeIfTooEarly(eventId: string): Promise<void> {
+  return transaction(async (tx) => {
+    // Otherwise this could put off a job that Send now has just queued.
+    await lockNotes(tx, eventId)
+
+    const { thanksAt } = await readNotesEmailTimes(tx, eventId)
+    if (thanksAt) await enqueueThankYouJob(tx, eventId, thanksAt)
+  })
 }
 
-/** Sends the thank-you emails for published notes when the board closes, instead of at the event's planned end. */
-export async function sendQueuedThankYouEmailsNow(eventId: string): Promise<void> {
+/** Schedules the emails with the notes for when the event and the wait after publishing are both over. */
+export async function scheduleThankYouEmails(tx: Tx, eventId: string): Promise<void> {
+  const { thanksAt } = await readNotesEmailTimes(tx, eventId)
+  await enqueueThankYouJob(tx, eventId, thanksAt)
+}
+
+/** When the board closes, a scheduled thank-you needn't wait for the event's planned end. The job checks the other times. */
+export async function bringThankYouJobForward(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]
   >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
-  if (queued.length > 0) await scheduleThankYouEmails(db(), eventId, new Date())
+  if (queued.length > 0) await enqueueThankYouJob(db(), eventId, null)
 }
 
 function enqueueThankYouEmailBatch(eventId: string): Promise<number> {

@@ -1,4 +1,11 @@
-import { findNextPublishedEvent, hasStoppedNotes, isDueRequestedNotes } from '#domains/events/feedback/store'
+import {
+  findNextPublishedEvent,
+  hasStoppedNotes,
+  isDueRequestedNotes,
+  mayEmailNotes,
+  notesMayBeEmailed,
+  readNotesEmailTimes,
+} from '#domains/events/feedback/store'
 import { type NextEventName, nextEventNameOf } from '#domains/events/feedback/view-next-event'
 import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
@@ -7,6 +14,7 @@ import { isPublicEvent } from '#domains/events/rules-status'
 import { enqueueMail } from '#domains/mail/outbox'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#domains/mail/render-html-and-text'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { readEventWithNotes } from '#domains/notes/store'
 import { mayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
@@ -79,6 +87,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     if (!request) return badSubscriptionLink()
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
 
+    await unblockConfirmedAddresses(tx, [request])
     await applyNotesRequest(tx, request, now)
     await recordConfirmedRequests(tx, [request.email])
     return ok(null)
@@ -99,6 +108,15 @@ async function applyNotesRequest(tx: Tx, request: NotesRequest, now: Date): Prom
 /** Emails published notes once to everyone who requested them. Idempotent, even with two workers. */
 export async function sendRequestedNotes(eventId: string): Promise<void> {
   await transaction(async (tx) => {
+    const { waitsUntil } = await readNotesEmailTimes(tx, eventId)
+    if (waitsUntil)
+      return enqueueJob(
+        tx,
+        'send-requested-notes',
+        { eventId },
+        { key: `requested-notes:${eventId}`, runAt: waitsUntil },
+      )
+
     const due = await markDueNotesRequestsSent(tx, eventId)
     const mails = due.map(({ requestId, email: to }) => ({ kind: 'notes-sent' as const, to, payload: { requestId } }))
     await enqueueForGuestsAndList(tx, eventId, mails)
@@ -182,7 +200,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     const subscriptionId = afterNo ? await findActiveSubscriptionId(db(), request.email) : null
     const isUnwanted = afterNo && (!subscriptionId || (await hasStoppedNotes(db(), event.id, request.email)))
-    if (notes?.status !== 'published' || event.status !== 'published' || isUnwanted) {
+    if (!notes || isUnwanted || !(await mayEmailNotes(db(), event.id))) {
       await markNotesRequestsUnsent(db(), request)
       return null
     }
@@ -223,14 +241,13 @@ async function markNotesRequestConfirmed(tx: Tx, id: string, now: Date): Promise
   return count > 0
 }
 
-/** Marks an event's due requests as sent if its notes are published, and returns one for each address. */
+/** Marks an event's due requests as sent if its notes may be emailed, and returns one for each address. */
 async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
-        FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
-       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND event_is_published(e)
-         AND n."status" = 'published' AND ${isDueRequestedNotes}
+        FROM "Event" e
+       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND ${notesMayBeEmailed} AND ${isDueRequestedNotes}
       RETURNING q."id", q."email", q."afterNo")
     SELECT DISTINCT ON ("email") "id" AS "requestId", "email" FROM due ORDER BY "email", "afterNo"`
 }

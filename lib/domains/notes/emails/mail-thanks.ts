@@ -1,23 +1,35 @@
 import { countAttendance, hasAttended } from '#domains/events/attendance/store'
 import { feedbackExpiry, feedbackTokenScope } from '#domains/events/feedback/schema'
-import { findGuestForFeedback, hasRated, hasStoppedNotes, markGuestUnthanked } from '#domains/events/feedback/store'
+import {
+  findGuestForFeedback,
+  hasRated,
+  hasStoppedNotes,
+  markGuestUnthanked,
+  mayEmailNotes,
+} from '#domains/events/feedback/store'
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
-import { readEventWithNotes, readTakenBackTexts, wereNotesEmailedBefore } from '#domains/notes/store'
+import {
+  type EventWithNotes,
+  readEventWithNotes,
+  readTakenBackTexts,
+  wereNotesEmailedBefore,
+} from '#domains/notes/store'
 import { readHiddenWords } from '#domains/notes/topics/store-read'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { highlightBlocks, inviteToNextEvent, notesAndRecordingLinks, outcomeBlocks } from './mail-blocks.ts'
 
-/** The email that thanks a guest and links to the notes. Not sent if the notes were unpublished meanwhile. */
+/** The email that thanks a guest and links to the notes. Not sent if the notes were unpublished, or published again, meanwhile. */
 export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
   'event-thanks': async ({ rsvpId }, to) => {
     const rsvp = await findGuestForFeedback(db(), rsvpId)
@@ -31,67 +43,107 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const subscriptionId = await findActiveSubscriptionId(db(), to)
     const isUnwanted = (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    if (notes?.status !== 'published' || event.status !== 'published' || isUnwanted) {
+    if (!notes || isUnwanted || !(await mayEmailNotes(db(), event.id))) {
       await markGuestUnthanked(db(), rsvpId)
       return null
     }
 
-    const site = await getSite()
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const hidden = [...(await readHiddenWords(db(), event.id)), ...(await readTakenBackTexts(db(), event.id))]
-    const summary = alreadySent ? [] : [...highlightBlocks(notes.tree, hidden), ...outcomeBlocks(notes.tree, hidden)]
-    const notesLinks = {
-      text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
-      links: notesAndRecordingLinks(t('Read the notes'), event, notes.extras),
-    }
+    const content = await composeContent(event, notes, { guest: { id: rsvp.personId, email: to }, alreadySent })
+    if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, content)
 
-    const nextEvent = await inviteToNextEvent(event, site.hourCycle, { id: rsvp.personId, email: to })
-    if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, [...nextEvent, ...summary, notesLinks])
-
-    const { siteUrl } = env()
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
-    const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
-    // If attendance was counted but this guest wasn't recorded, they may still have come, so the email asks them.
-    const uncounted = !came && (await countAttendance(db(), event.id)) !== null
-    const title = isolateBidi(event.title)
-    const reason = seated
-      ? t('You got this email because you had a seat at this event.')
-      : t('You got this email because you came to this event.')
-    return renderMail(
-      uncounted ? t('Notes: {title}', { title }) : t('Thanks for coming: {title}', { title }),
-      site,
-      [
-        { text: uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.') },
-        ...summary,
-        ...nextEvent,
-        notesLinks,
-        feedbackBlock(feedback, { uncounted, rated: await hasRated(db(), rsvpId) }),
-        ...(subscriptionId
-          ? []
-          : [
-              {
-                text: t('Want to hear about future events?'),
-                links: [{ label: t('Email me about new events'), url: `${feedback}#next` }],
-              },
-            ]),
-      ],
-      rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
-    )
+    const reason = seated ? hadSeatReason() : t('You got this email because you came to this event.')
+    return thankYouMail(event, content, {
+      feedbackUrl: env().siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope)),
+      // If attendance was counted but this guest wasn't recorded, they may still have come, so the email asks them.
+      uncounted: !came && (await countAttendance(db(), event.id)) !== null,
+      rated: await hasRated(db(), rsvpId),
+      isSubscriber: subscriptionId !== null,
+      why: rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
+    })
   },
+}
+
+const hadSeatReason = () => t('You got this email because you had a seat at this event.')
+
+/** The thank-you for no guest, so it has no personal link, and records no invitation. */
+export async function thankYouPreviewMail(event: Event, notes: Notes): Promise<RenderedMail> {
+  return thankYouMail(event, await composeContent(event, notes), {
+    feedbackUrl: env().siteUrl + paths.notes(event.slug),
+    uncounted: false,
+    rated: false,
+    isSubscriber: false,
+    why: hadSeatReason(),
+  })
+}
+
+type Notes = NonNullable<EventWithNotes['notes']>
+
+type Content = { summary: MailBlock[]; nextEvent: MailBlock[]; notesLinks: MailBlock }
+
+/** With a `guest`, this may record that they are invited to the next event. */
+async function composeContent(
+  event: Event,
+  { tree, extras }: Notes,
+  { guest, alreadySent = false }: { guest?: { id: string; email: string }; alreadySent?: boolean } = {},
+): Promise<Content> {
+  const { hourCycle } = await getSite()
+  const hidden = [...(await readHiddenWords(db(), event.id)), ...(await readTakenBackTexts(db(), event.id))]
+
+  return {
+    summary: alreadySent ? [] : [...highlightBlocks(tree, hidden), ...outcomeBlocks(tree, hidden)],
+    nextEvent: await inviteToNextEvent(event, hourCycle, guest),
+    notesLinks: {
+      text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
+      links: notesAndRecordingLinks(t('Read the notes'), event, extras),
+    },
+  }
+}
+
+type Reader = { feedbackUrl: string; uncounted: boolean; rated: boolean; isSubscriber: boolean; why: string }
+
+async function thankYouMail(event: Event, content: Content, reader: Reader): Promise<RenderedMail> {
+  const { feedbackUrl, uncounted } = reader
+  const title = isolateBidi(event.title)
+  const offerToSubscribe = {
+    text: t('Want to hear about future events?'),
+    links: [{ label: t('Email me about new events'), url: `${feedbackUrl}#next` }],
+  }
+
+  return renderMail(
+    uncounted ? t('Notes: {title}', { title }) : t('Thanks for coming: {title}', { title }),
+    await getSite(),
+    [
+      { text: uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.') },
+      ...content.summary,
+      ...content.nextEvent,
+      content.notesLinks,
+      feedbackBlock(feedbackUrl, reader),
+      ...(reader.isSubscriber ? [] : [offerToSubscribe]),
+    ],
+    reader.why,
+  )
 }
 
 /** What a subscriber who stayed on the waitlist gets in place of the thank-you. */
 async function waitedInVainMail(
   event: { title: string },
   subscriptionId: string,
-  blocks: MailBlock[],
+  { summary, nextEvent, notesLinks }: Content,
 ): Promise<RenderedMail> {
   const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
   const mail = renderMail(
     t('Notes: {title}', { title: isolateBidi(event.title) }),
     await getSite(),
-    [{ text: t('You were on the waitlist, and we’re sorry that you didn’t get a seat.') }, ...blocks, block],
+    [
+      { text: t('You were on the waitlist, and we’re sorry that you didn’t get a seat.') },
+      ...nextEvent,
+      ...summary,
+      notesLinks,
+      block,
+    ],
     why,
   )
   return { ...mail, headers }

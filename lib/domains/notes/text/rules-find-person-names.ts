@@ -114,3 +114,15 @@ function isUsedAsName(word: string, before: string, after: string): boolean {
 export function namesIn(text: string, names: readonly string[]): string[] {
   return [...new Set(findNameRanges(text, names).map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
 }
+
+/** Like `namesIn`, but parts that stand side by side stay together: "Ana Lopez", not "Ana" and "Lopez". */
+export function wholeNamesIn(text: string, names: readonly string[]): string[] {
+  const joined: TextRange[] = []
+  for (const { from, to } of findNameRanges(text, names)) {
+    const last = joined.at(-1)
+    if (last && text.slice(last.to, from) === ' ') last.to = to
+    else joined.push({ from, to })
+  }
+
+  return [...new Set(joined.map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
+}

@@ -111,8 +111,13 @@ function findUndiscussedTopicLine(lines: readonly string[], { title }: DraftTopi
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
 }
 
+/** Whether the notes have a topic's heading, or list it as not reached. */
+export function hasTopic(lines: readonly string[], topic: DraftTopic): boolean {
+  return sectionOf(lines, topic) !== undefined || findUndiscussedTopicLine(lines, topic) >= 0
+}
+
 function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
-  if (sectionOf(lines, topic) || findUndiscussedTopicLine(lines, topic) >= 0) return lines
+  if (hasTopic(lines, topic)) return lines
   const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, 'notReached')]
   if (topic.discussedOrder !== null)
     return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, draft)

@@ -1,5 +1,6 @@
 import { enqueueMail } from '#domains/mail/outbox'
 import { mailKindsWith } from '#domains/mail/rules-kind-traits'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { deleteOtherSessions, deleteSessions, lockPerson } from '#domains/people/person/store'
 import { moveSubscription } from '#domains/people/subscriptions/store'
 import { moveContactEmail } from '#domains/site/store'
@@ -179,6 +180,9 @@ async function applyEmailChangeAnswer(
     // Report that the new address is taken only to its owner, or to the old address once that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return emailTakenError()
   }
+  const email = link.side === 'new' ? change.newEmail : change.oldEmail
+  await unblockConfirmedAddresses(tx, [{ email, createdAt: change.createdAt }])
+
   const agreed = await markEmailChangeSideConfirmed(tx, change.id, link.side, now)
   if (isConfirmedByBothAddresses(agreed)) await applyEmailChange(tx, agreed, now)
   else if (change.oldIsGone && link.side === 'new' && !change.newConfirmedAt) {

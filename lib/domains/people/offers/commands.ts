@@ -1,4 +1,5 @@
 import { enqueueMail } from '#domains/mail/outbox'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
@@ -60,6 +61,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     if ((await findPersonByEmail(tx, offer.email))?.removedAt) return personBlockedError()
     const admitted = await checkMayJoin(tx, offer.email)
     if (!admitted.ok) return admitted
+    await unblockConfirmedAddresses(tx, [offer])
     await store.markOfferConfirmed(tx, offer.id, now)
     await recordConfirmedRequests(tx, [offer.email])
     await notifyOrganizers(tx, offer.id)

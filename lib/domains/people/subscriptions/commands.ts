@@ -1,4 +1,5 @@
 import { enqueueMail } from '#domains/mail/outbox'
+import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
@@ -78,6 +79,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     // Read the request again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request
+    await unblockConfirmedAddresses(tx, [request])
     await subscribeConfirmedEmail(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
     await recordConfirmedRequests(tx, [email])
     return ok(null)

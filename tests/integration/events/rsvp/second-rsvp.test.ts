@@ -45,6 +45,22 @@ it('renames no one from another event, after a cancellation, or in their own bro
   expect(await db().person.findMany({ orderBy: { name: 'asc' } })).toMatchObject([{ name: 'Ana Lima' }, { name: 'Cy' }])
 })
 
+it('takes the typed name only if asked, for an address without an RSVP, from someone who may act for it', async () => {
+  const { link } = await twoRequests()
+  const nameOf = async (address: string) => (await db().person.findUnique({ where: { email: address } }))?.name
+  const ask = async (address: string) => (await aRequest(await anEvent(), address, { name: 'New Name' })).link
+
+  valued(await confirm(link, { useTypedName: true }))
+  expect(await nameOf(email)).toBe('Ana Lima')
+
+  valued(await confirm(await ask(email), { useTypedName: true }))
+  expect(await nameOf(email)).toBe('New Name')
+
+  const olga = await aMember('Olga', 'organizer')
+  expect(codeOf(await confirm(await ask(olga.email), { useTypedName: true }))).toBe('sign-in-for-that')
+  expect(await nameOf(olga.email)).toBe('Olga')
+})
+
 it('takes a name in other letter case for the same person', async () => {
   const { event } = await twoRequests()
   const { link } = await aRequest(event, email, { name: 'ana lima' })

@@ -3,11 +3,12 @@ import { checkIn } from '#domains/events/check-in/commands'
 import { editEvent } from '#domains/events/edit/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { eventBody } from '#domains/events/schema'
+import { getEventsWithGuestsAt } from '#domains/events/venue/queries-guests-at-place'
 import { getDirections, getMeetingLinkAndDoorCode, getVenue, saveVenue } from '#domains/events/venue/venue'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { deliver, mailbox } from '#tests/integration/support/mails'
-import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
+import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 
 const place = 'Room 5, 12 Main Street'
 const directions = 'The blue door.\nThird floor.'
@@ -112,4 +113,20 @@ it('needs an organizer, and an event with a place', async () => {
   expect(codeOf(await saveVenue(olga, { id: online.id, doorCode: '1' }))).toBe('no-place')
   expect(codeOf(await saveVenue(olga, { id: olga.id, doorCode: '1' }))).toBe('no-such-event')
   expect(await getVenue(ana, place)).toBeNull()
+})
+
+it('lists for organizers the events at a place that have guests in the room', async () => {
+  const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
+  const hybrid = { mode: 'hybrid', place, separateSeats: true, capacity: 5, onlineSeats: 5 }
+  const [withGuest, onlyOnline] = [await anEvent(inPerson), await anEvent(hybrid)]
+  await anEvent(inPerson)
+  for (const { id } of [withGuest, await anEvent({ ...inPerson, place: 'Elsewhere' })])
+    valued(await rsvpAsMember(ana, id))
+  valued(await rsvpAsMember(ana, onlyOnline.id, { mode: 'online' }))
+
+  const later = await anEvent({ ...inPerson, startsAt: fromNow(90 * day), endsAt: fromNow(91 * day) })
+  valued(await rsvpAsMember(ana, later.id))
+
+  expect(await getEventsWithGuestsAt(olga, place, later.id)).toMatchObject([{ id: later.id }, { id: withGuest.id }])
+  expect(await getEventsWithGuestsAt(ana, place, later.id)).toEqual([])
 })

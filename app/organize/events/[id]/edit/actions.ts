@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
+import { directionsQueryOf } from '#app/organize/directions-notice.tsx'
 import type { FormStateWithConfirmation } from '#components/events/edit/event-form-state.ts'
 import { eventToFormValues, stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
@@ -48,7 +49,10 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   if (!saved.ok && saved.failure.code === 'edited-meanwhile')
     return mergeWithSavedEvent(values, which.value.id, saved.failure)
   if (!saved.ok) return { failure: saved.failure, values }
-  redirect(`${paths.organizeEvent(which.value.id)}?done=saved`)
+
+  const wasEmailed =
+    Boolean(confirmation?.readers && confirmation.changes.length > 0) && choices.value.emailGuests !== false
+  redirect(`${paths.organizeEvent(eventId)}?done=saved${directionsQueryOf(extras, wasEmailed)}`)
 }
 
 async function mergeWithSavedEvent(

@@ -16,13 +16,21 @@ import { changedPrivacySettings } from '#components/notes/changed-privacy-settin
 import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
 import { uploadPicture } from '#domains/notes/editing/autosave-and-history'
-import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import {
+  publishNotesInEditor,
+  saveNotes,
+  saveNotesDraft,
+  sendNotesEmailsNow,
+  startNotes,
+  unpublishNotes,
+} from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { notesBody, notesIntent } from '#domains/notes/schema'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
@@ -31,7 +39,7 @@ import { id } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })
-const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
+const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotesInEditor, unpublish: unpublishNotes }
 const done = { draft: 'saved', save: 'saved', publish: 'published', unpublish: 'taken-back' }
 const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
 
@@ -141,5 +149,13 @@ export async function closeBoard(_before: FormState, form: FormData): Promise<Fo
   return runForm(form, eventIdForm, {
     command: (actor, { eventId }) => closeBoardForNotes(actor, eventId),
     done: ({ eventId }) => redirectToEditor(paths.organizeNotes(eventId), 'closed'),
+  })
+}
+
+/** Ends the wait of the emails with the notes. Unlike `redirectToEditor`, its redirect keeps unsaved text in the form. */
+export async function sendNow(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, eventIdForm, {
+    command: (actor, { eventId }) => sendNotesEmailsNow(actor, eventId),
+    done: ({ eventId }) => redirectWithConfirmation(paths.organizeNotes(eventId), 'sent'),
   })
 }

@@ -6,6 +6,7 @@ import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { EventNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
+import { WaitingEmailsNotice } from '#components/notes/waiting-emails-notice.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
@@ -23,13 +24,14 @@ import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
 import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { begin, closeBoard, writeNotes } from './actions.ts'
+import { begin, closeBoard, sendNow, writeNotes } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: notes'), robots: { index: false } })
 
 function confirmationOf(done: unknown, membersOnly: boolean): string | null {
   const confirmations: Record<string, string> = {
     saved: t('Saved.'),
+    sent: t('The emails are on their way.'),
     closed: t('The board is closed.'),
     discarded: t('Changes discarded.'),
     published: membersOnly
@@ -53,7 +55,10 @@ export default async function EditNotesPage({
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
   const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
   const { done, at } = await searchParams
-  const membersOnly = isMembersOnly(await currentSite())
+  const site = await currentSite()
+  const membersOnly = isMembersOnly(site)
+  const thanks = await getThankYouRecipientCount(actor, id)
+  const isOver = isPast(event, new Date())
   const confirmation = confirmationOf(done, membersOnly)
   const isBeforeMeeting = notes !== null && new Date() < meetingOpensAt(event)
   return (
@@ -92,6 +97,13 @@ export default async function EditNotesPage({
           </>
         }
       />
+      {notes ? (
+        <WaitingEmailsNotice
+          {...{ event, thanks, isOver, sendNow }}
+          markdown={notes.markdown}
+          hourCycle={site.hourCycle}
+        />
+      ) : null}
       {hiddenWords.length > 0 ? (
         <Notice
           tone="warning"
@@ -118,8 +130,8 @@ export default async function EditNotesPage({
           write={writeNotes}
           begin={begin}
           closeBoard={closeBoard}
-          thanks={await getThankYouRecipientCount(actor, id)}
-          isOver={isPast(event, new Date())}
+          thanks={thanks}
+          isOver={isOver}
         />
       </ResetOnSave>
       {recap ? (

@@ -1,5 +1,11 @@
 import { changeNotes, readNotes } from '#domains/notes/editing/api'
-import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import {
+  publishNotes,
+  saveNotes,
+  sendNotesEmailsNow,
+  startNotes,
+  unpublishNotes,
+} from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { getNotesForEditor } from '#domains/notes/queries'
 import type { NotesAction } from '#domains/notes/schema'
@@ -21,6 +27,7 @@ export const GET = handle(readNotes, async ({ actor, params }) => {
 function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
   if (input.action === 'begin') return startNotes(actor, eventId)
   if (input.action === 'close-board') return closeBoardForNotes(actor, eventId)
+  if (input.action === 'send-now') return sendNotesEmailsNow(actor, eventId)
   if (input.action === 'unpublish') return unpublishNotes(actor, eventId, null)
   return input.action === 'publish' ? publishNotes(actor, eventId, input) : saveNotes(actor, eventId, input)
 }

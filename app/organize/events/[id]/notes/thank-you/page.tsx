@@ -1,0 +1,48 @@
+import type { Metadata } from 'next'
+import type { ReactNode } from 'react'
+import { refusedPage, requireMember } from '#app/guard'
+import { EventNav } from '#components/layout/organize-nav.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
+import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { EmptyState } from '#components/ui/empty-state.tsx'
+import { getThankYouPreview } from '#domains/notes/emails/queries-preview'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+
+export const generateMetadata = (): Metadata => ({ title: t('Organize: thank-you'), robots: { index: false } })
+
+export default async function ThankYouPreviewPage({
+  params,
+}: PageProps<'/organize/events/[id]/notes/thank-you'>): Promise<ReactNode> {
+  const { id } = await params
+  const actor = await requireMember(paths.organizeThankYou(id))
+  const preview = await getThankYouPreview(actor, id)
+  if (!preview.ok) return refusedPage(preview.failure)
+
+  const { title, mail } = preview.value
+  return (
+    <Page>
+      <EventNav id={id} active="notes" edits />
+      <PageHeader
+        kicker={t('Thank-you')}
+        title={title}
+        actions={
+          <ButtonLink href={paths.organizeNotes(id)} variant="secondary" size="small">
+            {t('Back to the notes')}
+          </ButtonLink>
+        }
+      />
+      {mail ? (
+        <div className="max-w-[46rem]">
+          <MailPreview mail={mail} />
+          <p className="mt-3 text-fine text-muted">
+            {t('Each guest gets their own links. People who asked for the notes get their text instead.')}
+          </p>
+        </div>
+      ) : (
+        <EmptyState>{t('This event has no notes yet.')}</EmptyState>
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import type { FormAction } from '#components/ui/form/form-state.ts'
+import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { NotesEvent } from '#domains/notes/view'
+import { paths } from '#lib/paths'
+import { formatTime, type HourCycle, shortZoneName } from '#lib/time/date-format'
+import { t } from '#lib/translation/t'
+import { SendNowButton } from './send-now-button.tsx'
+
+type Props = {
+  event: Pick<NotesEvent, 'id' | 'overAt' | 'timeZone'>
+  /** The saved notes. */
+  markdown: string
+  thanks: PendingThanks | null
+  hourCycle: HourCycle
+  isOver: boolean
+  sendNow: FormAction
+}
+
+/** In the minutes after publishing: when the emails with the notes leave, and to how many people. */
+export function WaitingEmailsNotice({ event, markdown, thanks, hourCycle, isOver, sendNow }: Props): ReactNode {
+  const count = thanks ? thanks.guests + thanks.asked : 0
+  if (!thanks?.waitsUntil || count === 0) return null
+
+  const time = `${formatTime(thanks.waitsUntil, event.timeZone, hourCycle)} ${shortZoneName(event.timeZone)}`
+  const waitsForEnd = new Date(event.overAt) > thanks.waitsUntil
+  const title = waitsForEnd
+    ? t('We’ll email the notes to {count, plural, one {# person} other {# people}} after the event.', { count })
+    : t('We’ll email the notes to {count, plural, one {# person} other {# people}} at {time}.', { count, time })
+
+  return (
+    <Notice silent title={title} className="mb-8">
+      <p>{t('Until then, you can save corrections. Unpublishing stops the emails.')}</p>
+      {waitsForEnd ? <p>{t('Someone who asks for the notes now gets them at {time}.', { time })}</p> : null}
+      <div className="mt-2 flex flex-wrap items-start gap-3">
+        <ButtonLink href={paths.organizeThankYou(event.id)} variant="secondary" size="small">
+          {t('Read the thank-you')}
+        </ButtonLink>
+        {/* Before the event's end, the button could send nothing. */}
+        {isOver ? (
+          <SingleButtonForm action={sendNow} fields={{ eventId: event.id }} className="grid justify-items-start gap-3">
+            <SendNowButton saved={markdown} />
+          </SingleButtonForm>
+        ) : null}
+      </div>
+    </Notice>
+  )
+}

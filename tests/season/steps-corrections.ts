@@ -1,0 +1,71 @@
+import { getAllGuests } from '#domains/events/guests/queries'
+import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { publishNotesInEditor, saveNotes, startNotes } from '#domains/notes/editing/commands'
+import { db } from '#lib/db/client'
+import { ok } from '#lib/result'
+import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { Breach } from '#tests/season/breach'
+import { meetingOf } from '#tests/season/meetings'
+import { settle, step } from '#tests/season/step'
+import { stepAbout, tokenIn } from '#tests/season/steps-empty-seat'
+import { waitUntil } from '#tests/season/steps-time'
+import { organizerName } from '#tests/season/users'
+import { isOver, type Name, type World } from '#tests/season/world'
+import { valued } from '#tests/support/community/factories'
+
+// The steps of plan-corrections.ts. They depend on its order, so no random season draws them.
+
+const nextEventOf = (world: World) => world.events.find((event) => !isOver(event)) ?? { id: '', slug: '' }
+
+const write = (words: string, command: typeof saveNotes) => (takeaway: string) =>
+  step(`${words} with “${takeaway}”`, {}, async ({ world, event }) => {
+    valued(await startNotes(world.organizer, event.id))
+    meetingOf(world, event).editors.add(organizerName)
+
+    const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
+    const markdown = `## Offices\n\nTakeaway: ${takeaway}`
+    return ok(valued(await command(world.organizer, event.id, { markdown, revision })))
+  })
+
+export const publishInEditor = write('The notes of EVENT are published in the editor', publishNotesInEditor)
+
+export const correct = write('The notes of EVENT are saved', saveNotes)
+
+export const expectMailsAfter = (minutes: number, count: number) =>
+  step(`${minutes} minutes later, ${count} emails have the notes`, {}, async ({ world }) => {
+    await waitUntil(world, world.time + minutes * 60_000)
+    await settle(world)
+
+    const mails = world.people.flatMap(({ inbox }) => inbox.filter(({ text }) => text.includes('Offices')))
+    if (mails.length !== count) throw new Breach('Emails with the notes wait ten minutes', `${mails.length} emails`)
+    return ok(null)
+  })
+
+export const rsvpWithAnswer = (name: Name, answer1: string) =>
+  stepAbout(name, `PERSON RSVPs to the next event, and answers “${answer1}”`, ({ world, person }) =>
+    rsvpAsMember(person, nextEventOf(world).id, { answer1 }),
+  )
+
+export const expectEarlierAnswer = (name: Name, answer: string) =>
+  stepAbout(name, `The next guest list has “${answer}” as PERSON’s earlier answer`, async ({ world, person }) => {
+    const { guests } = valued(await getAllGuests(world.organizer, nextEventOf(world).id))
+    const guest = guests.find(({ id }) => id === person.id)
+    if (guest?.earlierAnswers?.[0]?.answer !== answer || guest.answers.length > 0)
+      throw new Breach('A regular’s answers are shown, but not copied', JSON.stringify(guest))
+    return ok(null)
+  })
+
+export const bounce = (name: Name) =>
+  stepAbout(name, 'An email to PERSON bounces', async ({ world, person: { email } }) => {
+    const createdAt = new Date(world.time)
+    return ok(await db().suppressedAddress.create({ data: { email, reason: 'User unknown', createdAt } }))
+  })
+
+export const confirmWithNewName = (name: Name, typed: string) =>
+  stepAbout(name, `PERSON RSVPs by email as ${typed}, and takes that name`, async ({ world, person }) => {
+    valued(await requestRsvp(nextEventOf(world).slug, { name: typed, email: person.email }))
+    await settle(world)
+
+    const token = tokenIn(person, 'rsvp-request', 'rsvp')
+    return actByRsvpLink(person, token, { action: 'confirm', useTypedName: true }, 'a laptop')
+  })
