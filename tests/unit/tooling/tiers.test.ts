@@ -11,7 +11,7 @@ const took = (file: string, ...seconds: number[]) =>
   seconds.map((time) => ({ name: `tests/${file}: a test`, ms: time * 1000 }))
 
 it.each([
-  ['tests/integration/board/carry.slow.test.ts', 'slow'],
+  ['tests/integration/board/store/carry.slow.test.ts', 'slow'],
   ['tests/unit/a.slow.test.tsx', 'slow'],
   ['cafe.slow.spec.ts', 'slow'],
   ['tests/unit/slow.test.ts', 'quick'],

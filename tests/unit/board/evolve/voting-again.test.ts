@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { viewBoard } from '#domains/board/view/view'
-import { act, answer, by, discussingTea, minutes, noon, votingOnTea, withTopics } from './boards.ts'
+import { act, answer, by, discussingTea, minutes, noon, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const [ana, mo] = [by('ana'), by('mo')]
 const voteAgain = { type: 'set-phase', id: 'again', phase: 'voting', finishTopicId: 'tea' } as const

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { openTopicIdsOf } from '#domains/board/model/topic-order'
-import { aBoard, act, by, discussingTea, withTopics } from './boards.ts'
+import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 
 /** The order of the topics without votes while Ana's Tea is discussed, if she also proposed `anasTopic`. */
 function orderOf(chathamHouse: boolean, anasTopic: string): string[] {

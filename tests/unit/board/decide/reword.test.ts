@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { applyPendingCommands } from '#domains/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
-import { act, answer, by, noon, withTopics } from './boards.ts'
+import { act, answer, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const waiting = act(withTopics(), mo, { type: 'set-phase', phase: 'discussing' })

@@ -16,7 +16,7 @@ import {
   site,
   votingOnTea,
   withTopics,
-} from './boards.ts'
+} from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const opened = noon + minutes(5)

@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import { describe, expect, it } from 'vitest'
+import { POST as postParticipant } from '#app/api/boards/[boardId]/participants/route'
 import { runBoardCommand } from '#domains/board/commands'
 import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
 import { readClaim } from '#domains/board/context/guest-cookie'
@@ -24,7 +25,6 @@ import { newId } from '#lib/ids'
 import { aCommand, accepted, aTopic, codeOf, run, watch } from '#tests/integration/support/board'
 import { statementsOf } from '#tests/integration/support/statements'
 import { aMember, anEvent, day, fromNow, hour } from '#tests/support/community/factories'
-import { POST as postParticipant } from '../../../app/api/boards/[boardId]/participants/route.ts'
 
 /** A browser on one board, which keeps its cookies. */
 function aBrowser(boardId: string) {

@@ -3,7 +3,7 @@ import type { Board } from '#domains/board/model/state'
 import { earlierTopicKey, type Source } from '#domains/board/rules/carry-over'
 import { topicOriginOf } from '#domains/board/view/topic-origin'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
-import { aBoard, act, answer, by, site } from './boards.ts'
+import { aBoard, act, answer, by, site } from '#tests/unit/board/boards'
 
 const from = { boardId: 'may', topicId: 'tea' }
 const tea: Source = {

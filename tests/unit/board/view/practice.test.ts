@@ -11,7 +11,7 @@ import {
 } from '#domains/board/view/practice-board-simulation'
 import { defaultBoard } from '#domains/site/schema-board-defaults'
 import { newId } from '#lib/ids'
-import { act, type CommandDraft, site } from './boards.ts'
+import { act, type CommandDraft, site } from '#tests/unit/board/boards'
 
 const start = Date.UTC(2026, 3, 1, 12)
 

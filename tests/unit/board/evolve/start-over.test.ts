@@ -15,7 +15,7 @@ import {
   noon,
   votingOnTea,
   withTopics,
-} from './boards.ts'
+} from '#tests/unit/board/boards'
 
 const mo = { id: 'mo', moderator: true, meeting: eventTomorrow }
 const moderate = (board: Board, ...drafts: CommandDraft[]) =>

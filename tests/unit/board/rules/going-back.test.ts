@@ -14,7 +14,7 @@ import {
   seconds,
   site,
   withTopics,
-} from './boards.ts'
+} from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const moderate = (board: Board, ...drafts: CommandDraft[]) =>

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { privateViewOfParticipant } from '#domains/board/view/view'
-import { aBoard, act, by, discussingTea, withTopics } from './boards.ts'
+import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 
 it('builds a private view without Map.groupBy, as a practice board must in Safari before 17.4', () => {
   const note = { type: 'add-line', id: 'brew', topicId: 'tea', kind: 'note', text: 'Brew' } as const

@@ -8,7 +8,7 @@ import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#domains/export/rules-board'
 import { boardCopy } from '#domains/export/schema'
 import { newId } from '#lib/ids'
-import { aBoard, act, answer, by, discussingTea, noon, site, withTopics } from './boards.ts'
+import { aBoard, act, answer, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const close = (board: Board) => act(board, mo, { type: 'set-phase', phase: 'closed' })

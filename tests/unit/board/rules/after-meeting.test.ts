@@ -4,8 +4,8 @@ import type { Board } from '#domains/board/model/state'
 import { RATING_PERIOD_MS } from '#domains/board/rules/after-meeting'
 import { averageRatingOf } from '#domains/board/view/ratings'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
-import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
-import { aHistory, play } from './histories.ts'
+import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
+import { aHistory, play } from '#tests/unit/board/histories'
 
 const mo = by('mo')
 const KINDS = ['public', 'participant', 'moderator'] as const
