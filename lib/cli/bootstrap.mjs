@@ -63,7 +63,7 @@ function resolveSettingsOrExit() {
 function printTestDuration() {
   const isHalf = args.some((arg) => arg.startsWith('--half'))
   const minutes = (TEST_MINUTES[command] ?? 0) / (isHalf ? 2 : 1)
-  printProgress(`these tests take about ${minutes} minutes on two cores`)
+  printProgress(`these tests take about ${minutes} minutes on two cores, and up to twice that on a slow machine`)
 }
 
 /** A whole run of tests needs the embedded PostgreSQL. A site needs it only without a DATABASE_URL. */

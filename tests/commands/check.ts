@@ -9,6 +9,7 @@ import { type CheckPlan, planCheck, planWholeCheck } from '#tests/commands/testi
 import { runFiles } from '#tests/commands/testing/files'
 import { incrementalTypes, lint, lintFiles, types, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
+import { translations } from '#tests/commands/testing/translations'
 import { uncommittedFiles } from '#tests/commands/testing/uncommitted'
 
 // npm run check: types, lint and unit tests, before every commit. With uncommitted changes, it checks only what they affect,
@@ -37,6 +38,8 @@ async function runChecks(lifecycle: Lifecycle, tally: Tally, plan: CheckPlan): P
       tally.run('lint', changed ? () => lintFiles(changed) : lint),
     ]),
   )
+
+  await tally.run('translations', translations)
 
   // Unit tests run only if the types are right, because their failures would bury the type errors.
   const unit = () => vitest(undefined, { files: unitFiles })

@@ -68,7 +68,11 @@ export const contributorHelp = {
     takes: '[all [WORD...]]',
     options: [],
   },
-  translations: { does: 'Bring the catalogs up to date with the texts in the source.', takes: '', options: [] },
+  translations: {
+    does: 'Bring the catalogs up to date with the texts in the source.',
+    takes: '',
+    options: [['--check', 'change nothing, and fail on missing, fuzzy or obsolete entries']],
+  },
   prepare: { does: 'Make the clone ready for editors, tsc, Vitest and Playwright.', takes: '', options: [] },
   pack: { does: 'Write the files of the package. npm pack runs this.', takes: '', options: [] },
 }

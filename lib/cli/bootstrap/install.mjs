@@ -24,7 +24,7 @@ export function ensureDependencies(root, node) {
   const system = systemOf(node)
 
   return installIfNeeded(root, system, async () => {
-    printProgress('installing dependencies with npm ci (half a minute or so)')
+    printProgress('installing dependencies with npm ci (half a minute, or twice that on a slow machine)')
     const putBack = preserveLegacyPostgres(root)
     let run = await runNpmCiWithResolvedUrls(node, root, flags)
     if (run.code !== 0 && /EUSAGE|in sync/.test(run.output)) {

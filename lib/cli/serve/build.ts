@@ -51,7 +51,7 @@ export async function ensureBuild(): Promise<string> {
     const hash = currentSourcesHash()
     copyExistingBuild(build, hash)
     if (isBuilt(join(root, build), hash)) return
-    printStep('building for production (half a minute or so)')
+    printStep('building for production (half a minute, or twice that on a slow machine)')
     rmSync(join(root, build), { recursive: true, force: true })
     await trimFonts()
     // Next edits the tsconfig to add each build's folder, so give it a temporary tsconfig that extends ours.

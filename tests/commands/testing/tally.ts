@@ -49,10 +49,15 @@ export function printSummary(tally: Tally): boolean {
   for (const suite of tally.suites()) printOrdersIfFailed(suite)
   if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)
-  for (const { warning } of tally.suites()) if (warning) console.log(`\nWarning: ${warning}`)
+  for (const { warning } of tally.suites()) if (warning) console.log(`\n${warningLineOf(warning, process.env)}`)
   console.log(`\n${lastLine(sum)}`)
 
   return sum.failed === 0 && sum.passed > 0
+}
+
+/** GitHub shows a line in its own form on the pull request, although the job passes. */
+export function warningLineOf(warning: string, { GITHUB_ACTIONS }: Record<string, string | undefined>): string {
+  return GITHUB_ACTIONS === 'true' ? `::warning::${warning}` : `Warning: ${warning}`
 }
 
 /** Only a hint, because a busy machine makes every file long. */

@@ -37,9 +37,6 @@ function browserFilesOf(area: Area, files: readonly SourceFile[]): Set<string> {
 
 export const keyOf = ({ msgid, msgctxt }: PoItem) => messageKeyOf(msgid, msgctxt)
 
-/** Whether an entry is empty or marked as needing work, so that its English shows. */
-export const isUntranslated = ({ msgstr, flags }: PoItem) => !msgstr[0] || Boolean(flags.fuzzy)
-
 /** All texts, sorted by their English, so that moving code changes no catalog. */
 function extractItems(files: readonly SourceFile[]): PoItem[] {
   const browserFiles = areas.map((area) => browserFilesOf(area, files))

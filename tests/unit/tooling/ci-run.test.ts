@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 
+const translations = 'run translations -- --check'
 const browsers = 'run test:slow -- --half browsers'
 const rest = 'run test:slow -- --half rest'
 
@@ -31,19 +32,23 @@ function runScript({ day = 0, seconds = 0, failing = '' }) {
 it('runs everything, and alternates the first half by the day of the commit', () => {
   expect(runScript({ seconds: 47 * 60 - 1 })).toEqual({
     status: 0,
-    calls: ['test', browsers, rest],
+    calls: ['test', translations, browsers, rest],
     lastLine: '0 failed',
   })
-  expect(runScript({ day: 1 }).calls).toEqual(['test', rest, browsers])
+  expect(runScript({ day: 1 }).calls).toEqual(['test', translations, rest, browsers])
 })
 
 it('leaves out the second half after 47 minutes, which alone is no failure', () => {
   const lastLine = `INCOMPLETE after 47 minutes. Still to run: npm ${rest}`
 
-  expect(runScript({ seconds: 47 * 60 })).toEqual({ status: 0, calls: ['test', browsers], lastLine })
+  expect(runScript({ seconds: 47 * 60 })).toEqual({ status: 0, calls: ['test', translations, browsers], lastLine })
   expect(runScript({ seconds: 47 * 60, failing: browsers })).toMatchObject({ status: 3, lastLine })
 })
 
-it.each(['test', browsers, rest])('goes on after npm %s fails, and ends with that failure', (failing) => {
-  expect(runScript({ failing })).toEqual({ status: 3, calls: ['test', browsers, rest], lastLine: '1 failed' })
+it.each(['test', translations, browsers, rest])('goes on after npm %s fails, and ends with that failure', (failing) => {
+  expect(runScript({ failing })).toEqual({
+    status: 3,
+    calls: ['test', translations, browsers, rest],
+    lastLine: '1 failed',
+  })
 })

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { type PoItem, parsePo } from 'pofile-ts'
+import { parsePo } from 'pofile-ts'
 import { describe, expect, it } from 'vitest'
 import { languageCodes, languages } from '#lib/language'
 import { catalogFileOf } from '#lib/translation/catalogs'
 import { pluralFormsOf, translationProblemOf } from '#lib/translation/check-translation'
-import { isUntranslated, keyOf, updatedCatalogsOf } from '#tests/support/translation/extract-texts'
+import { updatedCatalogsOf } from '#tests/support/translation/extract-texts'
 import { parseSource, sourcePaths, textProblemsIn } from '#tests/support/translation/source-texts'
 
 // @essential because most changes touch a text.
@@ -32,6 +32,7 @@ const entriesOf = (po: string) =>
     obsolete ? [] : `${msgctxt} ${msgid} ${extractedComments}`,
   )
 
+// Whether they are translated is up to `npm run translations -- --check`, which pull requests needn't pass.
 it('has the source’s texts in every catalog: otherwise, run npm run translations', () => {
   for (const [path, updated] of updatedCatalogsOf(files))
     expect(
@@ -39,9 +40,6 @@ it('has the source’s texts in every catalog: otherwise, run npm run translatio
       path,
     ).toEqual([])
 })
-
-const englishOf = ({ msgid }: PoItem) => msgid
-const templateKeys = new Set(parsePo(readFileSync(catalogFileOf(), 'utf8')).items.map(keyOf))
 
 describe.each(languageCodes.filter((code) => languages[code].catalog))('the catalog of %s', (language) => {
   const path = catalogFileOf(languages[language].catalog)
@@ -54,21 +52,6 @@ describe.each(languageCodes.filter((code) => languages[code].catalog))('the cata
       return problem ? `${text}: ${problem}` : []
     })
     expect(problems).toEqual([])
-  })
-
-  it('has a translation of every text', () => {
-    const untranslated = items.filter((item) => templateKeys.has(keyOf(item)) && isUntranslated(item))
-    const advice = `These texts would show in English. In ${path}, fill in their msgstr, and remove any “fuzzy” flag. If you reworded one, its old translation is at the end of the file`
-
-    expect(untranslated.map(englishOf), advice).toEqual([])
-  })
-
-  it('has no translation whose English was reworded or removed', () => {
-    // Compares keys, because pofile-ts doesn't always read a file's last `#~` entry as obsolete.
-    const unused = items.filter((item) => !templateKeys.has(keyOf(item)))
-    const advice = `The source no longer has these texts. In ${path}, adapt each translation for the reworded text, if there is one. Then delete the old entry, whose lines begin with #~`
-
-    expect(unused.map(englishOf), advice).toEqual([])
   })
 
   it('says that it is model-translated for as long as the choice of language does', () => {
