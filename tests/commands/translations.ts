@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { parseArgs } from 'node:util'
 import { updatedCatalogsOf } from '#tests/support/translation/extract-texts'
 import { countGaps, type Gaps, readGaps } from '#tests/support/translation/gaps'
 import { parseSource, sourcePaths } from '#tests/support/translation/source-texts'
@@ -16,10 +15,13 @@ const advice: Record<keyof Gaps, string> = {
     'The source no longer has these texts. Adapt each translation for the reworded text, if there is one. Then delete the old entry, whose lines begin with #~',
 }
 
-const { check } = parseArgs({ options: { check: { type: 'boolean' } } }).values
-if (!check) updateCatalogs()
+const check = process.argv.slice(2).some((arg) => arg.startsWith('--check'))
 
-const catalogs = readGaps()
+// Also for `--check`, so that it finds texts that no catalog has yet.
+const updated = updatedCatalogsOf(sourcePaths().map((source) => parseSource(source)))
+if (!check) for (const [path, text] of updated) writeFileSync(path, text)
+
+const catalogs = readGaps((path) => updated.get(path) ?? '')
 for (const [path, gaps] of catalogs) {
   console.log(`${basename(path)}: ${countGaps([gaps]) ?? 'complete'}`)
   if (check) printEntries(gaps)
@@ -27,12 +29,7 @@ for (const [path, gaps] of catalogs) {
 
 if (countGaps([...catalogs.values()])) {
   if (check) process.exitCode = 1
-  else console.log('You needn’t translate for a pull request. Until someone does, those texts show in English.')
-}
-
-function updateCatalogs(): void {
-  for (const [path, text] of updatedCatalogsOf(sourcePaths().map((source) => parseSource(source))))
-    writeFileSync(path, text)
+  else console.log('A pull request may leave these. A text without a translation shows in English.')
 }
 
 function printEntries(gaps: Gaps): void {

@@ -34,7 +34,7 @@ export async function addNamedFiles(folder: string, flags: Flags): Promise<void>
 }
 
 export async function addPackage(folder: string): Promise<void> {
-  printStep('building and packing (a minute or two)')
+  printStep('building and packing (a minute or two, or twice that on a slow machine)')
 
   await keepOnlyFile(join(folder, 'package.tgz'), async (to) => {
     const packed = await npm(process.execPath, root, ['pack', '--ignore-scripts=false', '--pack-destination', to])

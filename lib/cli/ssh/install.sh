@@ -55,7 +55,7 @@ install_npm() {
   dpkg --configure --pending >/dev/null 2>&1 || true
   if command -v npm >/dev/null; then return; fi
 
-  echo 'Installing npm with apt (a minute or two)'
+  echo 'Installing npm with apt (a minute or two, or twice that on a slow machine)'
   # A new server often installs its updates right after its first boot.
   { refresh_apt_lists && apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=300 npm; } >$state/log 2>&1 </dev/null ||
     refuse "$(tail -n 5 $state/log)

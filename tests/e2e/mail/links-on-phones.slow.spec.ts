@@ -10,6 +10,7 @@ import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { insert, makeWorld, type Site, type World } from '#tests/support/roles/world'
 import { OwnSite } from '#tests/support/sites/own-site'
 import { linksOf, type SentMail } from '#tests/support/sites/site'
+import { inGerman } from '#tests/support/translation/in-german'
 
 // The pages behind emailed links, on a small phone, in German, for events that need much room.
 
@@ -177,10 +178,10 @@ test('an invitation shows the answer to each press', async ({ page }) => {
   await page.goto(linkOf('event-announced', 'invitation'))
 
   await page.locator('main .button-quiet').tap()
-  await expect(answer).toContainText('Notizen')
+  await expect(answer).toContainText(inGerman('We’ll email you the notes.'))
   await expectInSight(answer)
 
-  await press('Antwort ändern')
+  await press(inGerman('Change my answer'))
   await page.locator('[name=name]').fill('Kim Lee')
   await page.locator('main .button-primary').tap()
   await expectInSight(answer)

@@ -3,7 +3,7 @@ import { Client } from 'pg'
 import { newId } from '#lib/ids'
 import { testLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { compileCatalog } from '#lib/translation/catalogs'
+import { compileCatalog, loadCatalog } from '#lib/translation/catalogs'
 import { hydrated, test } from '#tests/e2e/support/browser'
 import { aBoard, aMeeting, organizeData } from '#tests/pictures/scenes'
 import { enter } from '#tests/pictures/shoot'
@@ -19,6 +19,7 @@ import { addressesFor, type Known, type Looker } from '#tests/support/sites/page
 import { mailsTo } from '#tests/support/sites/site'
 import { Findings, textsOfHtml } from '#tests/support/translation/find-english'
 import { makeContentGreek, toGreek } from '#tests/support/translation/greek-content'
+import { inGerman } from '#tests/support/translation/in-german'
 
 let site: OwnSite
 
@@ -272,19 +273,19 @@ test('a German browser starts a German site, whose guests load one catalog and c
   await page.goto(paths.home())
   await page.getByRole('link', { name: 'Start your own community' }).first().click()
   await expect(page.locator('select[name=language] option:checked')).toHaveText(/^Deutsch/)
-  await page.getByLabel('Name der Gruppe').fill('Teerunde')
+  await page.getByLabel(inGerman('Community name')).fill('Teerunde')
   await page.locator('[name=isContact]').uncheck()
-  await page.getByLabel('Sprache').selectOption('en-US')
+  await page.getByLabel(inGerman('Language')).selectOption('en-US')
   await expect(page.getByLabel('Community name')).toHaveValue('Teerunde')
   await page.getByLabel('What you’re about').fill('Tee und Fragen.')
   await page.getByLabel('Your name').fill('Tara Rao')
   await page.getByRole('main').getByLabel('Your email').fill('tara@example.org')
   await page.getByLabel('Logo').setInputFiles('public/icon-192.png')
   await page.getByLabel('Language').selectOption('de-DE')
-  await expect(page.getByLabel('Sprache')).toBeFocused()
+  await expect(page.getByLabel(inGerman('Language'))).toBeFocused()
   await expect(page.locator('[name=isContact]')).not.toBeChecked()
   await expect(page.getByLabel('Logo')).toHaveValue(/icon-192\.png$/)
-  await page.getByLabel('Dein Name').press('Enter')
+  await page.getByLabel(inGerman('Your name')).press('Enter')
   await expect(page).toHaveURL(paths.organize())
   await expect(page.locator('html')).toHaveAttribute('lang', 'de-DE')
   await page.context().close()
@@ -298,7 +299,7 @@ test('a German browser starts a German site, whose guests load one catalog and c
   })
   const [catalog] = await Promise.all([guest.waitForResponse('**/translations/*'), visit(guest, paths.event(slug))])
   await expect(guest.locator('html')).toHaveAttribute('lang', 'de-DE')
-  expect(await catalog.json()).toMatchObject({ 'Sign out': ['Abmelden'] })
+  expect(await catalog.json()).toEqual(JSON.parse(loadCatalog('de-DE')?.json.guest ?? ''))
   expect(catalog.headers()['cache-control']).toContain('immutable')
   expect(catalogs).toEqual([expect.stringMatching(/^\/translations\/de-DE\.guest\./)])
 

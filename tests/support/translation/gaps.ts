@@ -20,12 +20,15 @@ export function gapsOf(po: string, templateKeys: ReadonlySet<string>): Gaps {
   return gaps
 }
 
-/** The gaps of each language's catalog, by its path. */
-export function readGaps(): Map<string, Gaps> {
-  const templateKeys = new Set(parsePo(readFileSync(catalogFileOf(), 'utf8')).items.map(keyOf))
+/**
+ * The gaps of each language's catalog, by its path.
+ * @param read - gives the text of a catalog or of the template; by default, the saved one
+ */
+export function readGaps(read = (path: string) => readFileSync(path, 'utf8')): Map<string, Gaps> {
+  const templateKeys = new Set(parsePo(read(catalogFileOf())).items.map(keyOf))
   const paths = new Set(Object.values(languages).flatMap(({ catalog }) => (catalog ? catalogFileOf(catalog) : [])))
 
-  return new Map([...paths].map((path) => [path, gapsOf(readFileSync(path, 'utf8'), templateKeys)]))
+  return new Map([...paths].map((path) => [path, gapsOf(read(path), templateKeys)]))
 }
 
 /** Such as "24 missing, 0 fuzzy and 4 obsolete". Null without gaps. */

@@ -12,6 +12,7 @@ import type { TopicsAndGuests } from '#domains/board/queries-topics-and-guests'
 import { type EventView, missingNotesText } from '#domains/events/view'
 import type { SiteView } from '#domains/site/view'
 import { inLanguage } from '#lib/translation/catalogs'
+import { giveTranslations } from '#tests/support/translation/give-translations'
 
 const day = 24 * 3600_000
 const cover = { url: '/pictures/1', alt: 'Cups', width: 160, height: 90 }
@@ -135,6 +136,8 @@ it.each([
 )
 
 it('sets the name of the place apart in a language that has no comma before “or”', () => {
+  giveTranslations('de-DE', { '{place}, or online': '{place} oder online', 'or online': 'oder online' })
+
   expect(inLanguage('de-DE', () => locationParts('hybrid', 'Keller'))).toEqual(['Keller', ', ', 'oder online'])
 })
 

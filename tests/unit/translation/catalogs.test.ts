@@ -29,7 +29,7 @@ describe('the source', () => {
 // Editors of PO files wrap lines and order entries in their own ways.
 const entriesOf = (po: string) =>
   parsePo(po).items.flatMap(({ msgctxt, msgid, extractedComments, obsolete }) =>
-    obsolete ? [] : `${msgctxt} ${msgid} ${extractedComments}`,
+    obsolete ? [] : [msgctxt, msgid, ...extractedComments].filter(Boolean).join(' '),
   )
 
 // Whether they are translated is up to `npm run translations -- --check`, which pull requests needn't pass.

@@ -40,6 +40,7 @@ function check(german: string) {
   onTestFinished(() => rmSync(clone, { recursive: true }))
   const folder = join(clone, 'lib/translation/catalogs')
   mkdirSync(folder, { recursive: true })
+  writeFileSync(join(clone, 'lib/texts.ts'), `export const all = () => [${texts.map((text) => `t('${text}')`)}]`)
   for (const { catalog } of Object.values(languages))
     writeFileSync(join(folder, basename(catalogFileOf(catalog))), catalog === 'de' ? german : complete)
 
@@ -53,6 +54,7 @@ function check(german: string) {
 
 it.each([
   ['missing', header + tea + entry('Cups') + naps, 'Cups'],
+  ['not yet extracted', header + tea + naps, 'Cups'],
   ['fuzzy', `${header}${tea}${cups}#, fuzzy\n${naps}`, 'Naps'],
   ['obsolete', complete + obsolete, 'Cake'],
 ])('fails --check for a %s entry, and names it', (_kind, po, english) => {

@@ -6,10 +6,14 @@ import { siteLanguage, testLanguage } from '#lib/language'
 import { emailAddress } from '#lib/text/schemas'
 import { compileCatalog, inLanguage, loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
+import { giveTranslations } from '#tests/support/translation/give-translations'
 
 const votes = '{count, plural, one {# vote} other {# votes}}'
 
 it('takes plurals and numbers from the language', () => {
+  giveTranslations('de-DE', { [votes]: '{count, plural, one {# Stimme} other {# Stimmen}}' })
+  giveTranslations('fr-FR', { [votes]: '{count, plural, one {# vote} many {# de votes} other {# votes}}' })
+
   expect(inLanguage('de-DE', () => [1, 1200].map((count) => t(votes, { count })))).toEqual([
     '1 Stimme',
     '1.200 Stimmen',
@@ -54,7 +58,7 @@ it('translates a schema’s message when it is needed', () => {
 })
 
 it('sends browsers only the texts of their area, and none in English', () => {
-  const { json } = loadCatalog('de-DE') ?? {}
+  const { json } = loadCatalog(testLanguage) ?? {}
   expect([json?.board.includes('"Raise hand"'), json?.guest.includes('"Raise hand"'), loadCatalog('en-GB')]).toEqual([
     true,
     false,

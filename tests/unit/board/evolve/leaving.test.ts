@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Board } from '#domains/board/model/state'
 import { viewBoard } from '#domains/board/view/view'
 import { inLanguage } from '#lib/translation/catalogs'
+import { giveTranslations } from '#tests/support/translation/give-translations'
 import { act, by, type CommandDraft, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]
@@ -56,6 +57,7 @@ it('deletes texts if wanted, except anonymous ones, since that would reveal the 
   const back = 'Taken back by its author'
   expect(said(left)).toEqual([back, back, 'Cats Big ones', 'Dogs Big ones'])
   // The draft of the notes takes the stored title.
+  giveTranslations('de-DE', { [back]: 'Zurückgezogen' })
   const german = inLanguage('de-DE', () => act(dogs, site, { ...forgetBo, words: true, copies: ['tea'] }))
   expect(said(german)[0]).toMatch(/zurückge/i)
   // Anonymous topics look the same before and after their author leaves.
