@@ -81,6 +81,7 @@ const actionLabels = perLanguage(
     'notes-begun': tIn('audit log', 'started the notes'),
     'notes-saved': tIn('audit log', 'saved the notes'),
     'notes-published': tIn('audit log', 'published the notes'),
+    'notes-sent-now': tIn('audit log', 'emailed the notes without waiting'),
     'notes-withdrawn': tIn('audit log', 'unpublished the notes'),
     'notes-privacy-changed': tIn('audit log', 'changed who can read the board’s notes or names'),
     'action-done': tIn('audit log', 'checked off an action in the notes'),

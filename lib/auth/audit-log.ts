@@ -83,6 +83,7 @@ export type AuditActions = {
   'notes-begun': { subject: 'notes' }
   'notes-saved': { subject: 'notes' }
   'notes-published': { subject: 'notes' }
+  'notes-sent-now': { subject: 'notes' }
   'notes-withdrawn': { subject: 'notes' }
   'notes-privacy-changed': { subject: 'notes' }
   'action-done': { subject: 'notes' }

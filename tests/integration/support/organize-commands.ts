@@ -43,7 +43,15 @@ import {
   unblockEmailAddress,
 } from '#domains/mail/commands'
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
-import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import {
+  publishNotes,
+  publishNotesInEditor,
+  saveNotes,
+  saveNotesDraft,
+  sendNotesEmailsNow,
+  startNotes,
+  unpublishNotes,
+} from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
@@ -497,6 +505,16 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id, text } = await pastNotes()
     const run = (actor: Actor) => publishNotes(actor, id, text)
     return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
+  },
+  publishNotesInEditor: async () => {
+    const { id, text } = await pastNotes()
+    const run = (actor: Actor) => publishNotesInEditor(actor, id, text)
+    return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
+  },
+  sendNotesEmailsNow: async () => {
+    const { id } = await pastNotes('published')
+    await db().notes.updateMany({ data: { emailsWaitUntil: fromNow(day) } })
+    return { run: (actor) => sendNotesEmailsNow(actor, id), act: 'notes-sent-now', subjectId: id, again: 'ok' }
   },
   unpublishNotes: async () => {
     const { id, text } = await pastNotes('published')

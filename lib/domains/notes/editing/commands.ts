@@ -91,12 +91,14 @@ export async function sendNotesEmailsNow(actor: Actor, eventId: string): Promise
   return transaction(async (tx) => {
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
+    if (meeting.value.notes.status !== 'published') return notPublished()
 
-    const where = { eventId, status: 'published' } as const
+    const where = { eventId, emailsWaitUntil: { gt: await readDatabaseTime(tx) } }
     const { count } = await tx.notes.updateMany({ where, data: { emailsWaitUntil: null } })
-    if (count === 0) return notPublished()
+    if (count === 0) return ok(null)
 
     await scheduleThankYouEmails(tx, eventId)
+    await recordAuditEntry(tx, actor, { act: 'notes-sent-now', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }
