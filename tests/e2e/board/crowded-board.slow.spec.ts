@@ -167,7 +167,7 @@ test('the queue shows six readable titles on a laptop', async ({ page, room }) =
   await signInAs(page, 'organizer')
   await room.discuss()
   await open(page, room.url)
-  const titles = (await page.locator('[data-home="list-open"] .topic-title').all()).slice(0, 6)
+  const titles = (await page.locator('[data-home~="list-open"] .topic-title').all()).slice(0, 6)
   expect(titles).toHaveLength(6)
   await expectInSight(...titles)
   // The font is a pixel taller than its line.

@@ -5,7 +5,7 @@ import { test } from '#tests/e2e/support/browser'
 import { aMeeting } from '#tests/support/database/dump'
 import { signInAs } from '#tests/support/sites/site'
 
-const titles = (page: Page, list: string) => page.locator(`[data-home="list-${list}"] .topic-title`)
+const titles = (page: Page, list: string) => page.locator(`[data-home~="list-${list}"] .topic-title`)
 
 test('a moderator configures the vote, people stack votes by keyboard, and topics are sorted, merged and parked', async ({
   page,
