@@ -25,6 +25,7 @@ const config: NextConfig = {
     'graphile-worker',
     'rate-limiter-flexible',
     'openid-client',
+    'moment-timezone',
     '@prometheus-io/client',
   ],
   experimental: {

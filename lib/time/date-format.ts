@@ -1,6 +1,7 @@
 import { languages, siteLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { dayMs, minuteMs } from './lengths.ts'
+import { localTimeAt } from './zone-rules.ts'
 
 // The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
@@ -54,11 +55,11 @@ function cachedDateFormatter(
 
 /** Formats a day with our own commas. Those of Node and browsers differ outside the US, which would break hydration. */
 function formatWithFixedCommas(at: Date, timeZone: string, options: Intl.DateTimeFormatOptions): string {
-  const format = cachedDateFormatter(timeZone, options)
-  if (siteLanguage() === 'en-US') return format.format(at)
+  const format = cachedDateFormatter('UTC', options)
+  if (siteLanguage() === 'en-US') return format.format(localTimeAt(at, timeZone))
   const { afterWeekday } = languages[siteLanguage()]
   return format
-    .formatToParts(at)
+    .formatToParts(localTimeAt(at, timeZone))
     .map(({ value }, index, parts) => (parts[index - 1]?.type === 'weekday' ? afterWeekday : value.replace(',', '')))
     .join('')
 }
@@ -94,14 +95,14 @@ export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): s
 
 /** The month and day for a date tile, such as "Dec" and "10". */
 export function dateTileOf(at: Date, timeZone: string): { month: string; day: string } {
-  const parts = cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).formatToParts(at)
+  const parts = cachedDateFormatter('UTC', { month: 'short', day: 'numeric' }).formatToParts(localTimeAt(at, timeZone))
   const part = (wanted: string) => parts.find(({ type }) => type === wanted)?.value ?? ''
   return { month: part('month'), day: part('day') }
 }
 
 /** Formats a date as "December 10". */
 export function formatMonthAndDay(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
+  return cachedDateFormatter('UTC', { month: 'long', day: 'numeric' }).format(localTimeAt(at, timeZone))
 }
 
 /** Formats a date as "December 10", with its year unless that is the year of `besideDay` (YYYY-MM-DD). */
@@ -112,12 +113,12 @@ export function formatDayBeside(day: string, besideDay: string): string {
 
 /** Formats a date as "Dec 10". */
 export function formatShortMonthAndDay(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at)
+  return cachedDateFormatter('UTC', { month: 'short', day: 'numeric' }).format(localTimeAt(at, timeZone))
 }
 
 /** Formats a date as "April 2026". */
 export function formatMonth(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)
+  return cachedDateFormatter('UTC', { month: 'long', year: 'numeric' }).format(localTimeAt(at, timeZone))
 }
 
 const timeFormatOptions = (hourCycle: HourCycle) =>
@@ -134,12 +135,14 @@ function normalizeSpaces(text: string): string {
 
 /** Formats a time as "6:00 PM" (with a no-break space) or "18:00". */
 export function formatTime(at: Date, timeZone: string, hourCycle: HourCycle): string {
-  return normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).format(at))
+  return normalizeSpaces(cachedDateFormatter('UTC', timeFormatOptions(hourCycle)).format(localTimeAt(at, timeZone)))
 }
 
 /** Formats a time as "18:00", as `<input type="time">` and the API take it. */
 export function formatTimeInput(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }, 'en-US').format(at)
+  return cachedDateFormatter('UTC', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }, 'en-US').format(
+    localTimeAt(at, timeZone),
+  )
 }
 
 /** Formats an instant for tables: "Thu, Dec 10, 2026, 6:00 PM". Omits the time if `hourCycle` is null. */
@@ -158,7 +161,12 @@ export function formatTimeRange(
 ): string {
   const last = dayOf(endsAt, timeZone)
   if (dayOf(startsAt, timeZone) === last)
-    return normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).formatRange(startsAt, endsAt))
+    return normalizeSpaces(
+      cachedDateFormatter('UTC', timeFormatOptions(hourCycle)).formatRange(
+        localTimeAt(startsAt, timeZone),
+        localTimeAt(endsAt, timeZone),
+      ),
+    )
   return `${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
 }
 
@@ -233,12 +241,6 @@ export function shortZoneName(timeZone: string): string {
   // Outside the US, people read CET or EET as winter time.
   const isAbbreviated = siteLanguage() === 'en-US' && /^[A-Z]+$/.test(generic)
   return isAbbreviated || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
-}
-
-/** A zone's abbreviation at an instant: "PDT" in summer, "PST" in winter, or an offset like "GMT+2" if it has none. */
-export function zoneAbbreviationAt(at: Date, timeZone: string): string {
-  const parts = cachedDateFormatter(timeZone, { timeZoneName: 'short' }).formatToParts(at)
-  return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }
 
 /** The city in a zone's current name: "Berlin" for "Europe/Berlin", "Kyiv" for "Europe/Kiev". "UTC" stays "UTC". */

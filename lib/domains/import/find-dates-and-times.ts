@@ -1,7 +1,6 @@
 import * as chrono from 'chrono-node'
-import { Temporal } from 'temporal-polyfill'
 import { formatDate } from '#lib/time/date-format'
-import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
+import { formatWithOffset, isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
 import { dayMs, minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
@@ -264,8 +263,7 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
     reading.ask('timeZone', line, start)
     return { date, startTime: start, endTime: end, timeZone }
   }
-  const local = (time: string) =>
-    Temporal.Instant.from(`${date}T${time}${offset}`).toZonedDateTimeISO(timeZone).toString()
+  const local = (time: string) => formatWithOffset(`${date}T${time}${offset}`, timeZone)
   return {
     date: local(start).slice(0, 10),
     startTime: local(start).slice(11, 16),

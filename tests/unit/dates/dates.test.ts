@@ -70,7 +70,7 @@ it.each([
     '01:30',
     '1:30 AM comes twice on Sunday, November 7, 2027: as 1:30 AM PDT, then as 1:30 AM PST.',
   ],
-  ['Europe/Berlin', '2027-10-31', '02:00', 'as 2:00 AM GMT+2, then as 2:00 AM GMT+1. Choose another time.'],
+  ['Europe/Berlin', '2027-10-31', '02:00', 'as 2:00 AM CEST, then as 2:00 AM CET. Choose another time.'],
   ['Africa/Cairo', '2027-04-30', '00:15', 'Choose 11:15 PM the day before or 1:15 AM.'],
   [pacific, '2027-03-14', '01:59', null],
   [pacific, '2027-03-14', '03:00', null],

@@ -1,7 +1,13 @@
 import ical from 'ical.js'
-import { Temporal } from 'temporal-polyfill'
 import type { ReaderContext } from '#domains/import/planned-item-types'
-import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
+import { formatTimeInput } from '#lib/time/date-format'
+import {
+  isTimeZone,
+  isValidDateString,
+  localDateOf,
+  localTimeToNearestInstant,
+  parseTimeZoneInput,
+} from '#lib/time/dates'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type CalendarTime = { date: string; time: string | null; zone: string }
@@ -63,11 +69,11 @@ export class CalendarZones {
     const defined = this.#nameOf(zone) ? undefined : this.#defined.get(zone)
     if (defined) return Date.parse(`${wall}Z`) - 1000 * defined.utcOffset(ical.Time.fromDateTimeString(wall))
     if (!this.#nameOf(zone) && (zone || !this.#own)) this.#reading.ask('timeZone', line, `${time} ${zone}`.trim())
-    return Temporal.PlainDateTime.from(wall).toZonedDateTime(this.displayZoneOf(moment)).epochMilliseconds
+    return localTimeToNearestInstant({ date, time, timeZone: this.displayZoneOf(moment) }).getTime()
   }
 }
 
 export function wallTimeOf(instant: number, timeZone: string): { date: string; time: string } {
-  const text = Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(timeZone).toPlainDateTime().toString()
-  return { date: text.slice(0, 10), time: text.slice(11, 16) }
+  const at = new Date(instant)
+  return { date: localDateOf(at, timeZone), time: formatTimeInput(at, timeZone) }
 }

@@ -1,0 +1,57 @@
+import moment from 'moment-timezone'
+import { minuteMs } from './lengths.ts'
+import { shiftToLocal, type ZoneOffsets } from './local-time.ts'
+
+// The rules of time zones come from a package, which each release renews. Those of Node and of phones can be years old.
+// They are large, so no client component may reach this file.
+
+/** The release of the IANA time zone database, such as "2026f". Later releases sort after earlier ones. */
+export const zoneRulesVersion: string = moment.tz.dataVersion
+
+type Rules = Pick<moment.MomentZone, 'utcOffset' | 'abbr' | 'untils'>
+
+const rulesByName = new Map<string, Rules>()
+
+/** Throws a RangeError for a name that is no time zone. */
+function rulesOf(timeZone: string): Rules {
+  const name = timeZone.toLowerCase()
+  const rules = rulesByName.get(name) ?? moment.tz.zone(name) ?? rulesThroughIntl(name)
+  rulesByName.set(name, rules)
+  return rules
+}
+
+/** `Intl` has more aliases, such as US/Pacific-New. Its own rules serve only a zone that the package lacks. */
+function rulesThroughIntl(timeZone: string): Rules {
+  const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' })
+  const abbr = (at: number) => /[+-]\d\d:\d\d/.exec(format.format(at))?.[0] ?? '+00:00'
+  const utcOffset = (at: number) => Date.parse(`1970-01-01T00:00${abbr(at)}`) / minuteMs
+
+  return moment.tz.zone(format.resolvedOptions().timeZone) ?? { abbr, utcOffset, untils: [] }
+}
+
+/** How far a zone's clocks are ahead of UTC at an instant. Every conversion on the server uses this (rule 7). */
+export function offsetMsAt(at: Date, timeZone: string): number {
+  const minutesBehind = rulesOf(timeZone).utcOffset(at.getTime())
+  return Math.round(0 - minutesBehind * minuteMs)
+}
+
+/** The local time in a zone at an instant; see lib/time/local-time.ts. */
+export function localTimeAt(at: Date, timeZone: string): Date {
+  return shiftToLocal(at, offsetMsAt(at, timeZone))
+}
+
+/** A zone's offsets during a span, for a client component that shows instants which the server can't foresee. */
+export function offsetsBetween(from: Date, to: Date, timeZone: string): ZoneOffsets {
+  const changes = rulesOf(timeZone).untils.filter((at) => +from < at && at <= +to)
+  return {
+    firstMs: offsetMsAt(from, timeZone),
+    changes: changes.map((at) => ({ at, offsetMs: offsetMsAt(new Date(at), timeZone) })),
+  }
+}
+
+/** A zone's abbreviation at an instant: "PDT" in summer, "PST" in winter, or an offset like "GMT-03" if it has none. */
+export function zoneAbbreviationAt(at: Date, timeZone: string): string {
+  return rulesOf(timeZone)
+    .abbr(at.getTime())
+    .replace(/^(?=[+-])/, 'GMT')
+}
