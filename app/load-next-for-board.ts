@@ -4,7 +4,9 @@ import { nextEventNameOf } from '#domains/events/feedback/view-next-event'
 import { getWhatIsNext, type WhatIsNext } from '#domains/events/rsvp/queries-what-is-next'
 import type { EventPageView } from '#domains/events/view'
 import type { Actor } from '#lib/auth/actor'
-import { formatEventTime, type HourCycle } from '#lib/time/date-format'
+import { formatEventTime } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
+import type { HourCycle } from '#lib/time/local-format'
 
 /** What a board shows once its meeting is over: the next event, and the seat that it offers this reader. */
 export async function loadNextForBoard(
@@ -23,7 +25,7 @@ export async function loadNextForBoard(
   const offered = offeredEventOf(found)
 
   return {
-    next: { ...nameOf(found.event), slug, startsAt, timeZone, when },
+    next: { ...nameOf(found.event), slug, date: localDateOf(new Date(startsAt), timeZone), when },
     nextSeat: offered && { ...nameOf(offered), slug: offered.slug, label: datedSeatOfferLabel(offered) },
   }
 }

@@ -8,6 +8,7 @@ import { checkImport, folderCycles, importCycles, misplacedFileProblem } from '#
 import { maxLooseFiles, topLevel } from '#tests/architecture/layout'
 import { fetchWrappers, lengthsOfTime, pathPatterns, responsePatches } from '#tests/architecture/owners'
 import * as check from '#tests/architecture/text'
+import { otherZoneRules, zoneRulesInBrowsers } from '#tests/architecture/time-zones'
 import { needs } from '#tests/support/runner/needs'
 
 const sources = readSources()
@@ -75,6 +76,8 @@ describe('the file tree', () => {
   it('names the classes of addresses in one module', () => expect(all(pathPatterns)).toEqual([]))
   it('wraps `fetch` in one module', () => expect(all(fetchWrappers)).toEqual([]))
   it('has the lengths of a minute, an hour and a day in one module', () => expect(all(lengthsOfTime)).toEqual([]))
+  it('has the rules of time zones in one module', () => expect(all(otherZoneRules)).toEqual([]))
+  it('sends browsers no rules of time zones', () => expect(zoneRulesInBrowsers(sources)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 
@@ -229,6 +232,14 @@ describe('the checks', () => {
     expect(folderCycles(files)).toEqual(['lib/a -> lib/b -> lib/a'])
   })
 
+  it('find a client component that loads the rules of time zones', () => {
+    const client = source('components/ui/a.tsx', "'use client'\nimport { formatDay } from '#lib/time/date-format'")
+
+    expect(zoneRulesInBrowsers([client, ...sources])).toEqual([
+      'components/ui/a.tsx -> lib/time/date-format.ts -> lib/time/zone-rules.ts -> moment-timezone',
+    ])
+  })
+
   it('refuse unknown file names', () => {
     for (const path of [
       'lib/domains/events/helpers.ts',
@@ -292,6 +303,14 @@ describe('the checks', () => {
     [pathPatterns, 'lib/http/a.ts', "path.endsWith('/picture.png')"],
     [pathPatterns, 'components/ui/a.ts', "url.startsWith('/api/boards/')"],
     [lengthsOfTime, 'lib/http/a.ts', 'const dayMs = 86_400_000'],
+    [otherZoneRules, 'lib/a.ts', 'new Intl.DateTimeFormat(siteLanguage(), { timeZone }).format(at)'],
+    [otherZoneRules, 'lib/a.ts', "new Intl.DateTimeFormat('en', options)"],
+    [otherZoneRules, 'app/a.tsx', 'at.toLocaleTimeString()'],
+    [otherZoneRules, 'app/a.tsx', "at.toLocaleString('en', { timeZone: event.timeZone })"],
+    [otherZoneRules, 'components/ui/a.tsx', 'at.getHours()'],
+    [otherZoneRules, 'lib/a.ts', 'Temporal.Now.plainDateISO(zone)'],
+    [otherZoneRules, 'lib/a.ts', 'SELECT now() AT TIME ZONE e."timeZone"'],
+    [otherZoneRules, 'prisma/sql/a.sql', 'SELECT now() AT TIME ZONE e."timeZone"'],
     [check.barrels, 'lib/domains/events/rules.ts', "export * from './a.ts'"],
   ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 

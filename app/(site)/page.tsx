@@ -35,7 +35,7 @@ import { timeZoneOfActor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { currentActor, currentCookies } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { zoneName } from '#lib/time/date-format'
+import { zoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 // Cached, because metadata and page both need it.

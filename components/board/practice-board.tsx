@@ -7,6 +7,7 @@ import { contentId } from '#components/layout/skip-link.tsx'
 import type { Instant, Settings } from '#domains/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#domains/board/view/practice-board-simulation'
 import { minuteMs } from '#lib/time/lengths'
+import type { ZoneOffsets } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 import { Board } from './board.tsx'
 
@@ -21,13 +22,14 @@ type Props = {
   /** The time when the page was rendered. The practice event starts in that minute. */
   now: Instant
   timeZone: string
+  offsets: ZoneOffsets
   logoUrl: string | null
   /** Rendered inside the board, whose state it can read. */
   notes: ReactNode
 }
 
 /** A board to practice on alone, with simulated people. Nothing is saved. */
-export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUrl, notes }: Props): ReactNode {
+export function PracticeBoard({ name, organizer, settings, now, timeZone, offsets, logoUrl, notes }: Props): ReactNode {
   const [server] = useState(() => createPracticeServer(newPracticeBoard(name, settings, now)))
   // The page shows either the board or its wall. `since` is when it last switched.
   const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
@@ -42,6 +44,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
     startsAt: new Date(start).toISOString(),
     endsAt: new Date(start + practiceMinutes * minuteMs).toISOString(),
     timeZone,
+    offsets,
     hasTime: true,
     hasNotes: false,
   }

@@ -1,7 +1,6 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -11,7 +10,7 @@ import type { TextHistory } from '#domains/site/rules-text-versions'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import type { TextFormState } from './editor-form-state.ts'
-import { VersionLabel } from './saved-version-list.tsx'
+import { SavedAt, VersionLabel } from './saved-version-list.tsx'
 import { TextDiff } from './text-diff.tsx'
 
 const mergeOutcomeTexts = perLanguage(() => ({
@@ -52,7 +51,7 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
         answer={state}
         autosave={{
           pageId: history.formId,
-          resumedAt: resumed && <Timestamp at={new Date(resumed.savedAt)} zone={history.timeZone} />,
+          resumedAt: resumed && <SavedAt at={new Date(resumed.savedAt)} offsets={history.offsets} />,
         }}
       />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">
@@ -66,7 +65,7 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
         {compared ? (
           <Section title={t('Earlier version')}>
             <p>
-              <VersionLabel version={compared.version} zone={history.timeZone} />
+              <VersionLabel version={compared.version} offsets={history.offsets} />
             </p>
             <VersionComparison {...compared} />
           </Section>

@@ -2,16 +2,9 @@ import type { ReactNode } from 'react'
 import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { LocalTime } from '#components/ui/local-time.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import {
-  formatDay,
-  formatEventTime,
-  formatTimeRange,
-  formatUpcomingDay,
-  formatViewerTime,
-  type HourCycle,
-  isFarAhead,
-  withZoneName,
-} from '#lib/time/date-format'
+import { formatEventTime, formatViewerTime, isFarAhead, withZoneName } from '#lib/time/date-format'
+import { formatLocalDay, formatLocalTimeRange, formatLocalUpcomingDay, type HourCycle } from '#lib/time/local-format'
+import { localTimeAt, offsetMsAt } from '#lib/time/zone-rules'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean; mode?: string }
 
@@ -41,15 +34,15 @@ type DateTimeRowProps = { event: EventTimes; past?: boolean; readerZone: string 
 /** An event’s date and time beside a calendar icon, with the reader’s local time below. `children` follow the time. */
 export function DateTimeRow({ event, past = false, readerZone, children }: DateTimeRowProps): ReactNode {
   const { timeZone, hasTime } = event
-  const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
-  const withYear = past || isFarAhead(times.startsAt, new Date())
-  const dayOf = withYear ? formatDay : formatUpcomingDay
-  const day = dayOf(times.startsAt, timeZone)
-  const time = (hourCycle: HourCycle) =>
-    withZoneName(formatTimeRange(times.startsAt, times.endsAt, timeZone, hourCycle, dayOf), event)
+  const start = localTimeAt(new Date(event.startsAt), timeZone)
+  const end = localTimeAt(new Date(event.endsAt), timeZone)
+  const withYear = past || isFarAhead(new Date(event.startsAt), new Date())
+  const dayOf = withYear ? formatLocalDay : formatLocalUpcomingDay
+  const day = dayOf(start)
+  const time = (hourCycle: HourCycle) => withZoneName(formatLocalTimeRange(start, end, hourCycle, dayOf), event)
   return (
     <div className="tile-row">
-      <DateTile at={times.startsAt} timeZone={timeZone} />
+      <DateTile local={start} />
       <p>
         <strong>{day}</strong>
         <span className="sr-only">, </span>
@@ -75,5 +68,5 @@ function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | nu
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? ''} />
-  return <LocalTime start={startsAt} end={endsAt} zone={timeZone} />
+  return <LocalTime start={startsAt} end={endsAt} zone={timeZone} offsetMs={offsetMsAt(new Date(startsAt), timeZone)} />
 }

@@ -7,7 +7,7 @@ import type { ImportOptions } from '#domains/import/schema'
 import type { Report, SetRow } from '#domains/import/view'
 import { perLanguage } from '#lib/language'
 import { formatNumber, withLabel } from '#lib/text/wording'
-import { formatDay } from '#lib/time/date-format'
+import { formatLocalDay } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
@@ -214,7 +214,7 @@ export function DayChoiceFields({ report, options, onChange }: Props & { report:
               .toSorted((a, b) => a.day.localeCompare(b.day))
               .map(({ source, day }) => (
                 <option key={source} value={source}>
-                  {withLabel(formatDay(new Date(day), 'UTC'), labelOfSource(source))}
+                  {withLabel(formatLocalDay(new Date(day)), labelOfSource(source))}
                 </option>
               ))}
           </Select>

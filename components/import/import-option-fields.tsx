@@ -4,7 +4,8 @@ import { type TextKind, textKinds } from '#domains/import/planned-item-types'
 import type { ImportOptions } from '#domains/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#domains/import/view'
 import { compareText } from '#lib/text/unicode'
-import { cityOfTimeZone, formatDay } from '#lib/time/date-format'
+import { formatLocalDay } from '#lib/time/local-format'
+import { cityOfTimeZone } from '#lib/time/zone-cities'
 import { t } from '#lib/translation/t'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
@@ -66,7 +67,7 @@ export function ImportQuestionFields({
             .toSorted((a, b) => a.date.localeCompare(b.date))
             .map(({ id, title, date }) => (
               <option key={id} value={id}>
-                {title}, {formatDay(new Date(date), 'UTC')}
+                {title}, {formatLocalDay(new Date(date))}
               </option>
             ))}
         </Select>

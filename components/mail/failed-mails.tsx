@@ -8,7 +8,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, Table } from '#components/ui/table.tsx'
 import type { FailedMail } from '#domains/mail/queries'
-import { zoneName } from '#lib/time/date-format'
+import { zoneName } from '#lib/time/zone-names'
 import { t, tIn } from '#lib/translation/t'
 
 type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }

@@ -4,7 +4,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { NeighborMeeting, NeighborMeetings } from '#domains/notes/queries-neighbors'
 import { paths } from '#lib/paths'
-import { formatDayBeside } from '#lib/time/date-format'
+import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 /** Links to the notes of the meetings before and after the one on `day`. */

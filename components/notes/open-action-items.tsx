@@ -9,7 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { OpenAction } from '#domains/notes/action-items/rules'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/text/unicode'
-import { formatMonthAndDay } from '#lib/time/date-format'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 
 const maxExpandedActions = 3
@@ -77,7 +77,7 @@ function ActionItemText({ action: { text, topic, event }, done }: { action: Open
       <p dir={directionOf(text)}>{done ? <s className="text-muted">{text}</s> : text}</p>
       {topic ? <p className="text-fine text-muted">{t('On “{topic}”', { topic: `\u2068${topic}\u2069` })}</p> : null}
       <TextLink href={paths.notes(event.slug)} className="inline-block py-0.5 text-fine">
-        <bdi dir={directionOf(event.title)}>{event.title}</bdi>, {formatMonthAndDay(new Date(event.date), 'UTC')}
+        <bdi dir={directionOf(event.title)}>{event.title}</bdi>, {formatLocalMonthAndDay(new Date(event.date))}
       </TextLink>
     </div>
   )

@@ -7,7 +7,7 @@ import {
   type OtherDiscussions,
 } from '#domains/notes/topics/view-other-discussions'
 import { cutAtWord } from '#lib/text/unicode'
-import { formatDayBeside } from '#lib/time/date-format'
+import { formatDayBeside } from '#lib/time/local-format'
 import { tIn } from '#lib/translation/t'
 import { LabeledPart } from './notes-parts.tsx'
 

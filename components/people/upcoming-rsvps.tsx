@@ -8,7 +8,8 @@ import type { RsvpState } from '#domains/events/rules-guest-state'
 import type { UpcomingRsvp } from '#domains/events/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/time/date-format'
+import { formatDayWithYearIfFar, formatTime } from '#lib/time/date-format'
+import { shortZoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 const ownStateLabels = perLanguage(() => ({

@@ -16,7 +16,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import type { SiteAccess } from '#domains/site/view'
 import { defaultLanguage, languageOf, languages, siteLanguage, suggestLanguage } from '#lib/language'
-import { currentZoneName } from '#lib/time/date-format'
+import { currentZoneName } from '#lib/time/zone-cities'
 import { t } from '#lib/translation/t'
 
 const scope = 'welcome'

@@ -6,7 +6,7 @@ import type { Excerpt, SearchResult } from '#domains/search/schema'
 import { perLanguage } from '#lib/language'
 import { directionOf } from '#lib/text/unicode'
 import { joinWithAnd } from '#lib/text/wording'
-import { formatDay, formatMonth } from '#lib/time/date-format'
+import { formatLocalDay, formatLocalMonth } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 import { IconListRow } from './icon-list-row.tsx'
 import type { IconKind } from './item-kind-icon.tsx'
@@ -57,14 +57,14 @@ export function iconKindOf({ kind, label }: SearchResult): IconKind {
 
 export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
   const what = labels()[label ?? ''] ?? kinds[kind].name()
-  const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
+  const day = date && (kind === 'resource' ? date.slice(0, 4) : formatLocalDay(startOf(date)))
   return [what, event, day, mentionMonthsText(mentioned)].filter(Boolean).join(' · ')
 }
 
 const startOf = (day: string) => new Date(`${day}T00:00:00Z`)
 
 function mentionMonthsText(days: readonly string[]): string {
-  const months = [...new Set(days.map((day) => formatMonth(startOf(day), 'UTC')))]
+  const months = [...new Set(days.map((day) => formatLocalMonth(startOf(day))))]
   if (months.length === 0) return ''
   return t('Mentioned in {months}', {
     months: joinWithAnd(

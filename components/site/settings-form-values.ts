@@ -3,8 +3,8 @@ import type { FormValues } from '#components/ui/form/form-state.ts'
 import { defaultAccent } from '#domains/site/rules-accent-color'
 import { type Admission, type SiteAccess, type SiteTexts, type SiteView, siteTextKeys } from '#domains/site/view'
 import { languageOf, languages, perLanguage } from '#lib/language'
-import type { HourCycle } from '#lib/time/date-format'
-import { formatTime } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
+import { formatLocalTime } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { accessLabels } from './access-fields.tsx'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
@@ -18,7 +18,7 @@ export const settingsFormScope = 'site'
 export const settingsCheckboxNames = perLanguage(() => ['noThumbLimit', ...boardCheckboxes().map(({ name }) => name)])
 
 export const hourCycleLabel = (hourCycle: HourCycle): string =>
-  formatTime(new Date('2026-01-01T18:00Z'), 'UTC', hourCycle)
+  formatLocalTime(new Date('2026-01-01T18:00Z'), hourCycle)
 
 const fieldLabels = perLanguage(
   (): Record<string, string> => ({

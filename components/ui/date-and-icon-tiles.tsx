@@ -1,11 +1,11 @@
 import type { IconNode } from 'lucide'
 import type { ReactNode } from 'react'
-import { dateTileOf } from '#lib/time/date-format'
+import { dateTileOf } from '#lib/time/local-format'
 import { Icon } from './icon.tsx'
 
 /** A small calendar tile with month and day. Screen readers skip it, so write the date beside it. */
-export function DateTile({ at, timeZone }: { at: Date; timeZone: string }): ReactNode {
-  const { month, day } = dateTileOf(at, timeZone)
+export function DateTile({ local }: { local: Date }): ReactNode {
+  const { month, day } = dateTileOf(local)
   return <span aria-hidden="true" className="tile date-tile" data-month={month} data-day={day} />
 }
 

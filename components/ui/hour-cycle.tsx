@@ -1,7 +1,7 @@
 'use client'
 
 import { createContext, type ReactNode, use } from 'react'
-import type { HourCycle } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { useBrowserValue } from './use-browser-value.ts'
 
 const HourCycleContext = createContext<HourCycle>('h12')

@@ -1,5 +1,4 @@
-import { wholeMinutesOf } from '#lib/time/date-format'
-import { minuteMs } from '#lib/time/lengths'
+import { minuteMs, wholeMinutesOf } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 type TopicTime = { ms: number; table?: number | null | undefined }

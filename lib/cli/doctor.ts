@@ -13,6 +13,7 @@ import { runCommand } from '#lib/cli/command/steps'
 import { otherSiteHint, readEnvOrThrow } from '#lib/cli/serve/site'
 import { checkSecurityUpdates } from '#lib/cli/setup/apt'
 import type { Env } from '#lib/env'
+import { zoneRulesVersion } from '#lib/time/zone-rules'
 import { settingProblemsOf } from '../env-rules.mjs'
 import { readSystemdUnit } from './bootstrap/settings.mjs'
 
@@ -44,6 +45,7 @@ await runCommand(async () => {
     DMARC: checkDmarc(dns, mailDomain),
     Memory: checkMemory(home === root && !inContainer),
     Pictures: checkDrawing(),
+    'Time zones': Promise.resolve(fine(`The rules are version ${zoneRulesVersion}. Upgrading Quorum renews them.`)),
     'Start at boot': checkStartAtBoot(),
     ...(isDebianWithSystemd() && { 'Security updates': checkSecurityUpdates() }),
     Backup: checkNewestBackup(backupFolder(env.mode), env),

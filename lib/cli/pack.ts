@@ -24,6 +24,7 @@ const excludedPackageFiles = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,
   /\/query_compiler_(?:small_bg|.*(?:cockroachdb|mysql|sqlite|sqlserver))\./,
   /node_modules\/next\/dist\/(?:docs|esm|bundle-analyzer|compiled\/(?:babel.*|webpack|terser|[\w-]+-experimental))$/,
+  /node_modules\/(?:moment\/(?:dist|locale|min|src)|moment-timezone\/builds)$/,
   /@expo-google-fonts\/(?!inter\/700Bold\/|[\w-]+\/400Regular\/).*\.(?:ttf|png)$/,
 ]
 const excludedBuildFiles =

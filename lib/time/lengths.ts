@@ -7,3 +7,8 @@ export const dayMs = 24 * hourMs
 export const minuteSeconds = 60
 export const hourSeconds = 60 * minuteSeconds
 export const daySeconds = 24 * hourSeconds
+
+/** The minutes that a topic took, wherever they are shown. 0 stands for less than a minute. */
+export function wholeMinutesOf(ms: number): number {
+  return Math.round(ms / minuteMs)
+}

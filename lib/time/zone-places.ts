@@ -38,6 +38,9 @@ const places = {
   'Asia/Ho_Chi_Minh': 'Hanoi',
   'Asia/Makassar': 'Bali',
   'Australia/Brisbane': 'Gold Coast',
+  // Much smaller cities in other zones have these names too.
+  'Australia/Sydney': 'Sydney',
+  'Africa/Tripoli': 'Tripoli',
 }
 
 /**

@@ -1,5 +1,5 @@
 import moment from 'moment-timezone'
-import { minuteMs } from './lengths.ts'
+import { dayMs, minuteMs } from './lengths.ts'
 import { shiftToLocal, type ZoneOffsets } from './local-time.ts'
 
 // The rules of time zones come from a package, which each release renews. Those of Node and of phones can be years old.
@@ -40,13 +40,27 @@ export function localTimeAt(at: Date, timeZone: string): Date {
   return shiftToLocal(at, offsetMsAt(at, timeZone))
 }
 
-/** A zone's offsets during a span, for a client component that shows instants which the server can't foresee. */
-export function offsetsBetween(from: Date, to: Date, timeZone: string): ZoneOffsets {
-  const changes = rulesOf(timeZone).untils.filter((at) => +from < at && at <= +to)
+const halfYearMs = 183 * dayMs
+
+/** A zone's offsets from half a year before these instants to half a year after them, for a client component. */
+export function offsetsAround(instants: readonly Date[], timeZone: string): ZoneOffsets {
+  const from = Math.min(...instants.map(Number)) - halfYearMs
+  const to = Math.max(...instants.map(Number)) + halfYearMs
+  const changes = rulesOf(timeZone).untils.filter((at) => from < at && at < to)
+
   return {
-    firstMs: offsetMsAt(from, timeZone),
+    firstMs: offsetMsAt(new Date(from), timeZone),
     changes: changes.map((at) => ({ at, offsetMs: offsetMsAt(new Date(at), timeZone) })),
   }
+}
+
+// The changes that a release of the rules announces are usually in force by the next year.
+const yearAfterRules = Number.parseInt(zoneRulesVersion, 10) + 1
+const winterAndSummer = [new Date(`${yearAfterRules}-01-15`), new Date(`${yearAfterRules}-07-15`)]
+
+/** Whether two zones show the same time in winter and in summer. */
+export function haveSameClocks(timeZone: string, other: string): boolean {
+  return winterAndSummer.every((at) => offsetMsAt(at, timeZone) === offsetMsAt(at, other))
 }
 
 /** A zone's abbreviation at an instant: "PDT" in summer, "PST" in winter, or an offset like "GMT-03" if it has none. */

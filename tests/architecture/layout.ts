@@ -170,6 +170,17 @@ export const exemptFiles = {
 export const owners = {
   responseMethods: ['lib/http/response/patches.ts'],
   lengthsOfTime: ['lib/time/lengths.ts'],
+  zoneRules: [
+    'lib/time/zone-rules.ts',
+    // These take only words from `Intl`: a zone's name, and the order of day and month.
+    'lib/time/zone-names.ts',
+    'lib/language.ts',
+    // These show the reader's own clock, in a browser or a terminal.
+    'lib/time/local-time.ts',
+    'lib/cli/command/steps.ts',
+    // This undoes a shift that PostgreSQL made with its own rules.
+    'lib/db/migrate/shifted-times.ts',
+  ],
   fetch: ['components/ui/prefetch/wrap-fetch.ts'],
   pathClasses: [
     'lib/path-classes.ts',

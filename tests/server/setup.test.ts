@@ -143,6 +143,7 @@ test(
       'Mail server',
       'Memory',
       'Pictures',
+      'Time zones',
       'Start at boot',
       'Security updates',
       'Backup',

@@ -29,8 +29,8 @@ import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { formatNumber } from '#lib/text/wording'
-import { currentZoneName } from '#lib/time/date-format'
-import { zoneOptions } from '#lib/time/dates'
+import { currentZoneName } from '#lib/time/zone-cities'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import {
   askForAddress,

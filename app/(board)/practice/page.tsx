@@ -6,6 +6,7 @@ import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
+import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import '../../../components/board/board.css'
 
@@ -22,6 +23,7 @@ export default async function PracticePage(): Promise<ReactNode> {
       settings={board}
       now={Date.now()}
       timeZone={timeZone}
+      offsets={offsetsAround([new Date()], timeZone)}
       logoUrl={logoVersion === null ? null : paths.logo(logoVersion)}
       notes={<PracticeNotesOnceClosed />}
     />

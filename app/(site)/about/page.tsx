@@ -16,7 +16,7 @@ import { currentSite } from '#domains/site/cached-settings'
 import { mayEditSite } from '#domains/site/policy'
 import { currentActor } from '#lib/http/current-request'
 import { paths } from '#lib/paths'
-import { zoneName } from '#lib/time/date-format'
+import { zoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({

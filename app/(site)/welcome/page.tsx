@@ -9,7 +9,7 @@ import { currentSite } from '#domains/site/cached-settings'
 import { currentActor } from '#lib/http/current-request'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import { chooseLanguage, start } from './actions.ts'
 

@@ -11,7 +11,7 @@ import { getAuditLog } from '#domains/site/audit-log'
 import { currentSite } from '#domains/site/cached-settings'
 import { auditQuery, auditSubjects } from '#domains/site/schema-audit'
 import { paths } from '#lib/paths'
-import { zoneName } from '#lib/time/date-format'
+import { zoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: audit log'), robots: { index: false } })

@@ -14,7 +14,7 @@ import { isMembersOnly } from '#domains/site/view'
 import { isOrganizer } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: import and export'), robots: { index: false } })

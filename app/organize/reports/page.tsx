@@ -4,6 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { IncidentReportCard } from '#components/people/reports/incident-report-card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
@@ -39,7 +40,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
               key={`${report.id} ${asked.at}`}
               who={actor.id}
               report={report}
-              zone={zone}
+              time={<Timestamp at={report.createdAt} zone={zone} />}
               save={saveReport}
             />
           ))}

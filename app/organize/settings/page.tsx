@@ -17,7 +17,7 @@ import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import { saveSettings } from './actions.ts'
 

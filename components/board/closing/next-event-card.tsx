@@ -22,7 +22,7 @@ export function NextEventCard({ next }: { next: BoardEvent['next'] }): ReactNode
     <Card size="small" className="closed-next">
       {next ? (
         <div>
-          <DateTile at={new Date(next.startsAt)} timeZone={next.timeZone} />
+          <DateTile local={new Date(next.date)} />
           <p className="grid grow">
             <span className="fact text-muted">{t('Next event')}</span>
             <a

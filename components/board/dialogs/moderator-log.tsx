@@ -7,13 +7,14 @@ import { offersUndo } from '#components/board/parts/actions.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
-import { formatTime } from '#lib/time/date-format'
+import { formatLocalTime } from '#lib/time/local-format'
+import { localTimeBy } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 import { logEntryText, undoneByText } from './moderator-log-texts.ts'
 
 /** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */
 export function ModeratorLog(): ReactNode {
-  const { timeZone } = useBoardEvent()
+  const { offsets } = useBoardEvent()
   const acts = useBoard((state) => state.view.acts)
   const undoable = useBoard((state) => state.view.undoable)
   const tables = useBoard((state) => state.view.tables)
@@ -39,7 +40,7 @@ export function ModeratorLog(): ReactNode {
           return (
             <li key={act.id} className={act.undone ? 'undone' : ''}>
               <time dateTime={new Date(act.at).toISOString()} className="fact text-muted">
-                {formatTime(new Date(act.at), timeZone, hourCycle)}
+                {formatLocalTime(localTimeBy(offsets, new Date(act.at)), hourCycle)}
               </time>
               <span className="min-w-0 flex-1 wrap-anywhere">
                 {text}

@@ -23,7 +23,8 @@ import { tRich } from '#components/ui/t-rich.ts'
 import type { Id, Phase } from '#domains/board/model/state'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/text/unicode'
-import { formatUpcomingDay } from '#lib/time/date-format'
+import { formatLocalUpcomingDay } from '#lib/time/local-format'
+import { localTimeBy } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 import { AlertsButton } from './alerts-button.tsx'
 import { usePhaseName } from './use-phase-name.ts'
@@ -107,7 +108,9 @@ function Subtitle(): ReactNode {
   // Before the event, the phase is left out, so that the day fits on the line.
   const isAhead = useBoard(({ view, underway }) => view.stage === 'before' && !underway)
   // A browser may spell the day differently from the server.
-  const day = <span suppressHydrationWarning>{formatUpcomingDay(new Date(event.startsAt), event.timeZone)}</span>
+  const day = (
+    <span suppressHydrationWarning>{formatLocalUpcomingDay(localTimeBy(event.offsets, new Date(event.startsAt)))}</span>
+  )
   return (
     <p className="board-subtitle">
       <ConnectionStatus>

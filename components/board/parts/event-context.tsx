@@ -4,6 +4,7 @@ import { createContext, type ReactNode, use, useEffect, useMemo, useState } from
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
 import type { Meeting } from '#domains/board/model/state'
+import type { ZoneOffsets } from '#lib/time/local-time'
 
 export type BoardEvent = {
   id: string
@@ -13,6 +14,7 @@ export type BoardEvent = {
   endsAt: string
   overAt?: string
   timeZone: string
+  offsets: ZoneOffsets
   /** False if the event has a date but no time of day. */
   hasTime: boolean
   hasNotes: boolean
@@ -20,8 +22,8 @@ export type BoardEvent = {
   /** The words on the button to the RSVP form, such as “Save a seat”. Null once RSVPs are closed. */
   seatOffer?: string | null
   mode?: NonNullable<Meeting['mode']>
-  /** The next event, with its date and time formatted for display. */
-  next?: { slug: string; title: string; startsAt: string; timeZone: string; when: string; isSameSeries: boolean } | null
+  /** The next event. `date` is "YYYY-MM-DD", and `when` its date and time in words. */
+  next?: { slug: string; title: string; date: string; when: string; isSameSeries: boolean } | null
   /** The event at which the closed board offers this viewer a seat, and the words on that button. */
   nextSeat?: { slug: string; title: string; isSameSeries: boolean; label: string } | null
   joinAddress: string | null

@@ -2,7 +2,7 @@ import type { LineKind, Phase, ThumbValue } from '#domains/board/model/state'
 import type { LineView } from '#domains/board/view/view'
 import { perLanguage, siteLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'
-import { formatMonthAndDay } from '#lib/time/date-format'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
@@ -66,7 +66,7 @@ export const noteKindLabels = perLanguage(
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function ownerAndDueText(owner: string | undefined, due: string | undefined): string {
-  return [owner && bidiIsolate(owner), due && t('due {date}', { date: formatMonthAndDay(new Date(due), 'UTC') })]
+  return [owner && bidiIsolate(owner), due && t('due {date}', { date: formatLocalMonthAndDay(new Date(due)) })]
     .filter(Boolean)
     .join(', ')
 }

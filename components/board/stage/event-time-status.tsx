@@ -5,8 +5,9 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { meetingHasEnded } from '#domains/board/model/state'
 import { meetingHasOpened } from '#domains/board/rules/meeting-time'
-import { formatTime } from '#lib/time/date-format'
 import { hourMs, minuteMs } from '#lib/time/lengths'
+import { formatLocalTime } from '#lib/time/local-format'
+import { localTimeBy } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 import { type MeetingEnd, useEventEnd } from './use-event-end.ts'
 import { useCurrentMinute } from './use-server-time.ts'
@@ -25,7 +26,7 @@ export function EventTimeStatus({ event, otherwise = null }: Props): ReactNode {
   if (until === null || stage === 'closed') return otherwise
 
   const starts = Date.parse(event.startsAt)
-  const time = (instant: number) => formatTime(new Date(instant), event.timeZone, hourCycle)
+  const time = (instant: number) => formatLocalTime(localTimeBy(event.offsets, new Date(instant)), hourCycle)
   const isOn = stage === 'before' ? starts <= now && now < until : meetingHasOpened(event, now)
   if (!isOn)
     return starts > now && starts - now < showStartWithinMs ? t('Starts {time}', { time: time(starts) }) : otherwise

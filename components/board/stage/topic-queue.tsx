@@ -8,11 +8,9 @@ import { capitalizeFirst } from '#components/board/parts/labels-and-formatting.t
 import { ProposeButton } from '#components/board/topics/choosing-head.tsx'
 import { CollapsibleTopicNotes } from '#components/board/topics/collapsible-topic-notes.tsx'
 import { TopicList, useCardSize, useTopicIds } from '#components/board/topics/list.tsx'
-import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Instant } from '#domains/board/model/state'
 import type { TopicsThatFit } from '#domains/board/view/topic-time-estimates'
-import { formatTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { useEventEnd, useTopicsThatFitBeforeEnd } from './use-event-end.ts'
 import { useTimeHasCome } from './use-server-time.ts'
@@ -64,14 +62,11 @@ function timeForText({ fits, waiting }: TopicsThatFit): string {
 }
 
 function FinishLine({ until, isFirst }: { until: Instant; isFirst: boolean }): ReactNode {
-  const time = formatTime(new Date(until), useBoardEvent().timeZone, useHourCycle())
   if (useTimeHasCome(until)) return null
 
   return (
     <li className="finish-line fact">
-      {isFirst
-        ? t('We probably won’t get to these by {time}', { time })
-        : t('We probably won’t get past here by {time}', { time })}
+      {isFirst ? t('We probably won’t get to these in time') : t('We probably won’t get past here in time')}
     </li>
   )
 }

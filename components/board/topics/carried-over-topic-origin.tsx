@@ -10,7 +10,7 @@ import { disambiguateGuestName } from '#domains/board/view/duplicate-names'
 import type { Origin } from '#domains/board/view/topic-origin'
 import type { TopicView } from '#domains/board/view/view'
 import { paths } from '#lib/paths'
-import { formatMonthAndDay } from '#lib/time/date-format'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
@@ -37,7 +37,7 @@ export function TopicHistoryText({ origin, title }: { origin: Origin; title: str
   const name = useBoard(({ view }) => by && disambiguateGuestName({ name: by, guest }, view.people))
   const earlierTitle = first === title ? null : bidiIsolate(first)
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {
-    const day = formatMonthAndDay(new Date(date), 'UTC')
+    const day = formatLocalMonthAndDay(new Date(date))
     const when = notes ? (
       <TextLink href={paths.notes(slug)}>
         {day}

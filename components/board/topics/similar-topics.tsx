@@ -9,7 +9,7 @@ import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { SimilarTopics as Found } from '#domains/notes/topics/schema-similar-topics'
 import { directionOf } from '#lib/text/unicode'
-import { formatMonth } from '#lib/time/date-format'
+import { formatLocalMonth } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 type SimilarOnBoard = Found['here'][number]
@@ -64,7 +64,7 @@ export function SimilarTopics({ found: { here, earlier }, ...callbacks }: Simila
 function whenDiscussedText(day: string | null): string {
   return day === null
     ? t('We talked about this')
-    : t('We talked about this in {month}', { month: formatMonth(new Date(day), 'UTC') })
+    : t('We talked about this in {month}', { month: formatLocalMonth(new Date(day)) })
 }
 
 type SimilarTopicItemProps = { topic: SimilarOnBoard } & Callbacks

@@ -15,7 +15,8 @@ import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { tableLabelOf } from '#domains/board/view/single-table-view'
 import type { NextEventName } from '#domains/events/feedback/view-next-event'
 import { directionOf } from '#lib/text/unicode'
-import { formatTime } from '#lib/time/date-format'
+import { formatLocalTime } from '#lib/time/local-format'
+import { localTimeBy, type ZoneOffsets } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
@@ -80,7 +81,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
           <span>
             <EventTimeStatus event={event} />
           </span>
-          <WallTimeOfDay timeZone={event.timeZone} />
+          <WallTimeOfDay offsets={event.offsets} />
           <ConnectionStatus />
         </span>
         {action}
@@ -100,6 +101,6 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
   )
 }
 
-function WallTimeOfDay({ timeZone }: { timeZone: string }): ReactNode {
-  return <time>{formatTime(new Date(useCurrentMinute()), timeZone, useHourCycle())}</time>
+function WallTimeOfDay({ offsets }: { offsets: ZoneOffsets }): ReactNode {
+  return <time>{formatLocalTime(localTimeBy(offsets, new Date(useCurrentMinute())), useHourCycle())}</time>
 }

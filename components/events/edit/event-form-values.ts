@@ -12,7 +12,8 @@ import type { Admission } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
 import { joinWithAnd } from '#lib/text/wording'
-import { currentZoneName, formatTimeInput } from '#lib/time/date-format'
+import { formatTimeInput } from '#lib/time/date-format'
+import { currentZoneName } from '#lib/time/zone-cities'
 import { t } from '#lib/translation/t'
 
 type EventAndSeriesFields = Pick<

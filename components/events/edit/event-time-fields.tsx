@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { formatMonthAndDay } from '#lib/time/date-format'
 import { dayMs } from '#lib/time/lengths'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 import { useEndFollowsStart } from './use-end-follows-start.ts'
 
@@ -100,5 +100,5 @@ export function endTimeHintOf({
   if (!startTime || !endTime || endTime >= startTime) return t('If it’s before the start, it’s the next day.')
   const start = new Date(`${date}T12:00:00Z`)
   if (Number.isNaN(start.getTime())) return t('The next day.')
-  return t('The next day, {day}.', { day: formatMonthAndDay(new Date(start.getTime() + dayMs), 'UTC') })
+  return t('The next day, {day}.', { day: formatLocalMonthAndDay(new Date(start.getTime() + dayMs)) })
 }

@@ -8,7 +8,8 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import type { ReminderView } from '#domains/events/reminders/queries'
 import type { OptionalMail } from '#domains/events/rules-reminders'
 import { paths } from '#lib/paths'
-import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/time/date-format'
+import { formatTime, formatUpcomingDay } from '#lib/time/date-format'
+import { shortZoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 /** The emails in the order in which guests get them. */

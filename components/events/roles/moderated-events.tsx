@@ -2,7 +2,8 @@ import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { paths } from '#lib/paths'
-import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/time/date-format'
+import { formatTime, formatUpcomingDay } from '#lib/time/date-format'
+import { shortZoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 type Moderated = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }

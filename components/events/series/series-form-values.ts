@@ -11,7 +11,7 @@ import { automaticInviteDays, inviteDaysFor, monthlyPatternOf, patternOf } from 
 import { formatSettingNames } from '#domains/events/recurrence/rules-inherited-settings'
 import type { ManagedSeries } from '#domains/events/series/queries'
 import { privacyNames } from '#domains/events/series/rules-privacy'
-import type { SeriesPlan } from '#domains/events/series/view'
+import type { FormattedSeriesPlan } from '#domains/events/series/view-preview'
 import type { EventView } from '#domains/events/view'
 import type { SeriesPrivacy } from '#domains/site/rules-inherited-privacy'
 import { perLanguage } from '#lib/language'
@@ -20,7 +20,7 @@ import { t } from '#lib/translation/t'
 import { seriesDefaults } from './repeat-values.ts'
 
 /** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
-export type SeriesState = FormStateWithConfirmation & { plan?: SeriesPlan | null }
+export type SeriesState = FormStateWithConfirmation & { plan?: FormattedSeriesPlan | null }
 
 export type SeriesAction = (before: SeriesState, form: FormData) => Promise<SeriesState>
 

@@ -1,23 +1,24 @@
 import type { ReactNode } from 'react'
 import { PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
+import { HourCycleText } from '#components/ui/hour-cycle.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TimeText } from '#components/ui/time-text.tsx'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import type { SeriesPlan } from '#domains/events/series/view'
+import type { FormattedSeriesPlan } from '#domains/events/series/view-preview'
 import { joinWithAnd } from '#lib/text/wording'
-import { formatDay, formatEventTime, formatMonthAndDay } from '#lib/time/date-format'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { describeInviteDays } from './series-options.tsx'
 
 type Props = {
-  plan: SeriesPlan
+  plan: FormattedSeriesPlan
   /** Whether this preview replaces an earlier one that is out of date. */
   again: boolean
   children?: ReactNode
 }
 
 export function SeriesPreview({ plan, again, children }: Props): ReactNode {
-  const { timeZone, dates, goesOn, gapDays, newInvitation, newStarts, exceptions } = plan
+  const { dates, goesOn, gapDays, newInvitation, newStarts, exceptions } = plan
   return (
     <PreviewBeforeSave
       title={again ? t('This has changed. Check it, then save.') : t('Not saved yet. Check the dates first.')}
@@ -25,14 +26,11 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
     >
       {dates.length === 0 ? <p>{t('There are no more dates.')}</p> : null}
       <ol className="grid gap-1">
-        {dates.map(({ startsAt, endsAt }) => {
-          const times = { startsAt: new Date(startsAt), endsAt: new Date(endsAt), timeZone, hasTime: true }
-          return (
-            <li key={startsAt}>
-              <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, true)} />
-            </li>
-          )
-        })}
+        {dates.map(({ startsAt, when }) => (
+          <li key={startsAt}>
+            <HourCycleText {...when} />
+          </li>
+        ))}
       </ol>
       {goesOn ? <p>{t('More dates follow.')}</p> : null}
       <div className="mt-2 grid gap-1 empty:hidden">
@@ -41,11 +39,11 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
         {describeEffectsOnEvents(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
-        {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettingsText }) => (
+        {exceptions.map(({ id, title, day, ownSettingsText }) => (
           <p key={id}>
             {tRich('{title} on {day} keeps its own {settings}.', {
               title: <bdi>{title}</bdi>,
-              day: formatDay(new Date(startsAt), zone),
+              day,
               settings: ownSettingsText,
             })}
           </p>
@@ -55,12 +53,9 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
         <>
           <p className="mt-2">{t('When that is for your guests:')}</p>
           <ul className="grid gap-1">
-            {newStarts.map(({ startsAt, forGuests }) => (
+            {newStarts.map(({ days, forGuests }) => (
               <li key={forGuests}>
-                <strong className="font-semibold">
-                  {joinWithAnd(startsAt.map((at) => formatDay(new Date(at), timeZone)))}:
-                </strong>{' '}
-                {forGuests}
+                <strong className="font-semibold">{days}:</strong> {forGuests}
               </li>
             ))}
           </ul>
@@ -74,7 +69,7 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
 function describeGapDays(days: readonly string[]): string {
   return t('We’ll add {count, plural, one {one event} other {# events}}: {days}.', {
     count: days.length,
-    days: joinWithAnd(days.map((day) => formatMonthAndDay(new Date(day), 'UTC'))),
+    days: joinWithAnd(days.map((day) => formatLocalMonthAndDay(new Date(day)))),
   })
 }
 

@@ -1,7 +1,6 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextArea } from '#components/ui/field.tsx'
@@ -19,11 +18,12 @@ type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   report: ReportView
-  zone: string
+  /** When the report came in, formatted by the server. */
+  time: ReactNode
   save: FormAction
 }
 
-export function IncidentReportCard({ who, report, zone, save }: Props): ReactNode {
+export function IncidentReportCard({ who, report, time, save }: Props): ReactNode {
   const scope = `report-${report.id}`
   const { state, failure, submit, field, typed } = useForm(save, {
     scope,
@@ -32,9 +32,7 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
   return (
     <Card as="article" tone={report.closedAt ? 'faded' : 'plain'} className="grid gap-4">
       <header className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
-        <h2 className="heading text-lead">
-          <Timestamp at={report.createdAt} zone={zone} />
-        </h2>
+        <h2 className="heading text-lead">{time}</h2>
         <Badge tone={report.closedAt ? 'quiet' : 'now'}>
           {report.closedAt ? tIn('status', 'closed') : tIn('status', 'open')}
         </Badge>

@@ -10,7 +10,8 @@ import {
   prose,
   webAddress,
 } from '#lib/text/schemas'
-import { isValidDateString, timeZone } from '#lib/time/dates'
+import { isValidDateString } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields, settingsUnusedIn } from './schema-settings.ts'
 

@@ -1,7 +1,9 @@
 import * as chrono from 'chrono-node'
-import { formatDate } from '#lib/time/date-format'
-import { formatWithOffset, isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/time/dates'
+import { formatDate, formatTimeInput } from '#lib/time/date-format'
+import { isValidDateString, localDateOf, localTimeToNearestInstant } from '#lib/time/dates'
 import { dayMs, minuteMs } from '#lib/time/lengths'
+import { isTimeZone, parseTimeZoneInput } from '#lib/time/zone-input'
+import { zoneMeantBy } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
@@ -263,11 +265,18 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
     reading.ask('timeZone', line, start)
     return { date, startTime: start, endTime: end, timeZone }
   }
-  const local = (time: string) => formatWithOffset(`${date}T${time}${offset}`, timeZone)
+
+  // The date library has its own rules for PT, MT, CT and ET. Ours decide.
+  const writtenZone = zoneMeantBy(/\b[PMCE]T\b/i.exec(times.text)?.[0]?.toUpperCase() ?? '', timeZone)
+  const instantOf = (time: string) =>
+    writtenZone
+      ? localTimeToNearestInstant({ date, time, timeZone: writtenZone })
+      : new Date(`${date}T${time}${offset}`)
+
   return {
-    date: local(start).slice(0, 10),
-    startTime: local(start).slice(11, 16),
-    endTime: end && local(end).slice(11, 16),
+    date: localDateOf(instantOf(start), timeZone),
+    startTime: formatTimeInput(instantOf(start), timeZone),
+    endTime: end && formatTimeInput(instantOf(end), timeZone),
     timeZone,
   }
 }

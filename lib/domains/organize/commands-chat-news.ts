@@ -14,7 +14,8 @@ import { env } from '#lib/env'
 import type { Tasks } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
-import { formatEventTime, formatMonthAndDay, type HourCycle } from '#lib/time/date-format'
+import { formatEventTime, formatMonthAndDay } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 type EventInSeries = Event & { series: Series | null }

@@ -12,7 +12,8 @@ import { type Event, Prisma } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
-import { formatTimestamp, shortZoneName } from '#lib/time/date-format'
+import { formatTimestamp } from '#lib/time/date-format'
+import { shortZoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 
 // Tells the organizers that the site was restored from a backup. Only they know what happened after that backup.

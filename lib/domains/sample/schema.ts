@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { personName } from '#domains/people/person/schema'
 import { accent, accessFields, language } from '#domains/site/schema'
 import { checkbox, emailAddress, label, optional, prose } from '#lib/text/schemas'
-import { timeZone } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 import { tField } from '#lib/translation/t'
 
 /** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */

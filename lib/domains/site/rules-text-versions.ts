@@ -1,4 +1,5 @@
 import { type ArrayChange, diffArrays, diffWordsWithSpace } from 'diff'
+import type { ZoneOffsets } from '#lib/time/local-time'
 
 /** An entry in the list of a text's earlier versions. `isAutosave` marks text that the viewer typed but never saved. */
 export type VersionItem = { id: string; savedAt: string; author: string | null; isAutosave: boolean }
@@ -11,7 +12,8 @@ export type TextHistory = {
   versions: VersionItem[]
   /** The autosaved text that the editor opens with, if any, and the revision that it was based on. */
   resumed: { id: string; markdown: string; revision: number; savedAt: string } | null
-  timeZone: string
+  /** The offsets of the site's time zone at the times of these versions. */
+  offsets: ZoneOffsets
 }
 
 /** A block of lines. The `marked` pieces are the words that differ. A `gap` stands for omitted unchanged lines. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text/schemas'
-import { timeZone } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardFormFields, extensionsText, maxTimeboxes } from './schema-board-defaults.ts'

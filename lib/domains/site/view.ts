@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { Language } from '#lib/language'
-import type { HourCycle } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import type { BoardDefaults } from './schema-board-defaults.ts'
 
 export type { BoardDefaults } from './schema-board-defaults.ts'

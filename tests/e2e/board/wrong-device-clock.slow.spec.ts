@@ -1,7 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { formatTime, formatTimeInput } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
+import { hourMs } from '#lib/time/lengths'
 import { test } from '#tests/e2e/support/browser'
-import { aMeeting } from '#tests/support/database/dump'
+import { listenForComplaints } from '#tests/e2e/support/complaints'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
 import { signInAs } from '#tests/support/sites/site'
 
 const tenMinutes = 600_000
@@ -94,4 +98,45 @@ test('boards show the same time in browsers whose clocks are ten minutes off', a
   }
   await expect.poll(apart, { timeout: 30_000 }).toBeLessThanOrEqual(300)
   for (const board of boards) await board.context().close()
+})
+
+/** Makes a browser in UTC−8 call its zone Vancouver, and take that for UTC−8, as rules from before 2026 do in winter. */
+function pretendOutdatedRules(): void {
+  const Real = Intl.DateTimeFormat
+  class Outdated extends Real {
+    constructor(locale?: string, options?: Intl.DateTimeFormatOptions) {
+      super(locale, options?.timeZone === 'America/Vancouver' ? { ...options, timeZone: 'Etc/GMT+8' } : options)
+    }
+    override resolvedOptions() {
+      return { ...super.resolvedOptions(), timeZone: 'America/Vancouver' }
+    }
+  }
+  Intl.DateTimeFormat = new Proxy(Outdated, { apply: () => new Outdated() }) as typeof Real
+}
+
+test('a browser with outdated zone rules shows the event’s hour', async ({ browser }) => {
+  const timeZone = 'America/Vancouver'
+  const startsAt = new Date((Math.ceil(Date.now() / hourMs) + 3) * hourMs)
+  const endsAt = new Date(+startsAt + tenMinutes)
+  const { id, slug } = await aMeeting(`Old rules ${newId().slice(0, 6)}`, {
+    ...{ startsAt, endsAt, timeZone, date: localDateOf(startsAt, timeZone) },
+    ...{ startTime: formatTimeInput(startsAt, timeZone), endTime: formatTimeInput(endsAt, timeZone) },
+  })
+  const page = await browser.newPage({ timezoneId: 'Etc/GMT+8' })
+  const complaints = await listenForComplaints(page.context())
+
+  await page.goto(`/events/${slug}`)
+  await expect(page.getByText(/^Your time:/).first()).toContainText(formatTime(endsAt, 'Etc/GMT+8', 'h12'))
+
+  await page.addInitScript(pretendOutdatedRules)
+  await page.goto(`/events/${slug}`)
+  await expect(page.getByRole('main')).toContainText(`${formatTime(endsAt, 'Etc/GMT+7', 'h12')} (Vancouver)`)
+  await expect(page.getByText(/^Your time:/)).toHaveCount(0)
+
+  await page.goto(`/events/${slug}/board`)
+  await expect(page.locator('.board-subtitle')).toContainText(`Starts ${formatTime(startsAt, 'Etc/GMT+7', 'h12')}`)
+  expect(complaints).toEqual([])
+
+  await page.close()
+  await postponeMeeting(id)
 })

@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Avatars, initialsOf } from '#components/ui/avatar.tsx'
 import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
+import { localTimeAt } from '#lib/time/zone-rules'
 
 it.each([
   ['Inês Carvalho', 'IC'],
@@ -40,6 +41,6 @@ it('shows five avatars, and counts the other people', () => {
 })
 
 it('shows the day of a date tile in the zone of the event', () => {
-  const tile = createElement(DateTile, { at: new Date('2027-02-01T02:00Z'), timeZone: 'America/Los_Angeles' })
+  const tile = createElement(DateTile, { local: localTimeAt(new Date('2027-02-01T02:00Z'), 'America/Los_Angeles') })
   expect(renderToStaticMarkup(tile)).toContain('data-month="Jan" data-day="31"')
 })

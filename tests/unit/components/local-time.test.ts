@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { cityOfTimeZone, formatViewerTime } from '#lib/time/date-format'
+import { formatViewerTime } from '#lib/time/date-format'
+import { cityOfTimeZone } from '#lib/time/zone-cities'
 
 const start = '2026-12-11T02:00:00Z'
 const end = '2026-12-11T03:00:00Z'

@@ -1,16 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import {
-  formatDateTimeRange,
-  formatDay,
-  formatEventTime,
-  formatTime,
-  formatTimeInput,
-  formatTimestamp,
-  shortZoneName,
-  zoneName,
-} from '#lib/time/date-format'
-import { clockChangeError, isTimeZone, isValidDateString, localTimeToInstant } from '#lib/time/dates'
+import { formatDay, formatEventTime, formatTime, formatTimeInput, formatTimestamp } from '#lib/time/date-format'
+import { clockChangeError, isValidDateString, localTimeToInstant } from '#lib/time/dates'
+import { formatLocalDateTimeRange } from '#lib/time/local-format'
+import { isTimeZone } from '#lib/time/zone-input'
+import { shortZoneName, zoneName } from '#lib/time/zone-names'
 
 const instant = (date: string, time: string | null, timeZone: string) => {
   const at = localTimeToInstant({ date, time, timeZone })
@@ -129,7 +123,7 @@ describe('the time of an event', () => {
     expect(formatEventTime(night, 'h12')).toBe(
       'Thursday, December 10, 6:00\u00a0PM – Friday, December 11, 1:00\u00a0AM PT',
     )
-    expect(formatDateTimeRange(startsAt, night.endsAt, 'UTC', 'h23')).toBe('Friday, December 11, 02:00 – 09:00')
+    expect(formatLocalDateTimeRange(startsAt, night.endsAt, 'h23')).toBe('Friday, December 11, 02:00 – 09:00')
   })
 })
 

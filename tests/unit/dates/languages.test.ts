@@ -1,7 +1,9 @@
 import { afterEach, expect, it } from 'vitest'
 import { languages, setSiteLanguage, suggestLanguage } from '#lib/language'
 import { formatNumber, joinWithAnd } from '#lib/text/wording'
-import { dateTileOf, formatEventTime, formatTimeInput } from '#lib/time/date-format'
+import { formatEventTime, formatTimeInput } from '#lib/time/date-format'
+import { dateTileOf } from '#lib/time/local-format'
+import { localTimeAt } from '#lib/time/zone-rules'
 
 afterEach(() => setSiteLanguage('en-US'))
 
@@ -24,7 +26,7 @@ it.each([
     formatNumber(100_000),
     joinWithAnd(['a', 'b', 'c']),
   ]).toEqual(expected)
-  expect([dateTileOf(event.startsAt, 'UTC'), formatTimeInput(event.startsAt, 'UTC')]).toEqual([
+  expect([dateTileOf(localTimeAt(event.startsAt, 'UTC')), formatTimeInput(event.startsAt, 'UTC')]).toEqual([
     { month: 'Jan', day: '14' },
     '18:00',
   ])

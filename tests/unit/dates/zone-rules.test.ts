@@ -1,7 +1,11 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { eventTimeOf } from '#domains/import/find-dates-and-times'
+import type { ReaderContext } from '#domains/import/planned-item-types'
 import { formatTimeInput } from '#lib/time/date-format'
 import { clockChangeError, formatWithOffset, localDateOf, localTimeToInstant } from '#lib/time/dates'
+import { localTimeBy } from '#lib/time/local-time'
+import { offsetsAround } from '#lib/time/zone-rules'
 
 it.each([
   ['America/Vancouver', '-07:00'],
@@ -46,4 +50,20 @@ it('agrees with Node in every zone, in years whose rules both know', () => {
     const ours = instants.map((at) => `${localDateOf(at, timeZone)} ${formatTimeInput(at, timeZone)}`)
     expect(ours, timeZone).toEqual(instants.map(format))
   }
+})
+
+it('gives a board the offsets before and after a clock change', () => {
+  const offsets = offsetsAround([new Date('2027-03-16T01:00Z')], 'America/Los_Angeles')
+
+  expect(localTimeBy(offsets, new Date('2027-03-14T09:59Z'))).toEqual(new Date('2027-03-14T01:59Z'))
+  expect(localTimeBy(offsets, new Date('2027-03-14T10:00Z'))).toEqual(new Date('2027-03-14T03:00Z'))
+})
+
+it.each([
+  ['6-7pm PT', 'America/Vancouver', '18:00'],
+  ['6-7pm PT', 'America/Edmonton', '20:00'],
+  ['6-7pm ET', 'America/Vancouver', '16:00'],
+  ['2027-01-20T20:00:00Z', 'America/Vancouver', '13:00'],
+])('imports %j into %s as %s', (text, timeZone, startTime) => {
+  expect(eventTimeOf('2027-01-20', text, 1, { timeZone } as ReaderContext)).toMatchObject({ startTime })
 })

@@ -1,8 +1,9 @@
-import { timeZonesNames } from '@vvo/tzdb'
+import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
 import { matchesSuggestion } from '#components/ui/autocomplete-input.tsx'
-import { currentZoneName, zoneName } from '#lib/time/date-format'
-import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/time/dates'
+import { currentZoneName } from '#lib/time/zone-cities'
+import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/time/zone-input'
+import { shortZoneName, zoneName } from '#lib/time/zone-names'
 
 it.each([
   ['Europe/Kiev', 'Europe/Kyiv'],
@@ -16,6 +17,10 @@ it.each([
   ['US/Eastern', 'America/New_York'],
   ['EST5EDT', 'America/New_York'],
   ['America/Detroit', 'America/Detroit'],
+  ['Sydney', 'Australia/Sydney'],
+  ['Tripoli', 'Africa/Tripoli'],
+  ['Melbourne', 'Australia/Melbourne'],
+  ['Australia/Victoria', 'Australia/Sydney'],
   ['Japan', 'Asia/Tokyo'],
   ['utc', 'UTC'],
   ['Etc/GMT+5', 'Etc/GMT+5'],
@@ -67,4 +72,37 @@ it.each([
   for (const text of [typed, typed.slice(0, 7)])
     expect(zoneOptions().find((option) => matchesSuggestion(option, text))?.value).toBe(zone)
   expect(parseTimeZoneInput(typed)).toEqual({ zone })
+})
+
+it.each([
+  ['Victoria', ['Hong Kong', 'Sydney', 'Vancouver']],
+  ['san juan', ['Puerto Rico', 'America/Argentina/San Juan']],
+  ['San Jose', ['Los Angeles', 'Costa Rica']],
+])('asks which %j is meant', (typed, cities) => expect(parseTimeZoneInput(typed)).toEqual({ cities }))
+
+it('accepts each suggestion when it is typed', () => {
+  const words = rawTimeZones.flatMap((zone) => [
+    ...zone.mainCities,
+    zone.countryName,
+    zone.abbreviation,
+    zone.alternativeName,
+  ])
+  const repeated = new Set(words.filter((word, at) => words.indexOf(word) < at))
+  const inErrors = [...repeated].map(parseTimeZoneInput).flatMap((read) => ('cities' in read ? read.cities : []))
+  const inList = zoneOptions().flatMap(({ value, aliases = [] }) => [value.replaceAll('_', ' '), ...aliases])
+
+  expect(inErrors.length).toBeGreaterThan(100)
+  expect([...new Set([...inErrors, ...inList])].filter((typed) => !timeZone.safeParse(typed).success)).toEqual([])
+})
+
+it.each([
+  ['America/Vancouver', 'Vancouver time', '(Vancouver)'],
+  ['America/Edmonton', 'Edmonton time', '(Edmonton)'],
+  ['America/Inuvik', 'Inuvik time', '(Inuvik)'],
+  ['America/Winnipeg', 'Winnipeg time', '(Winnipeg)'],
+  ['America/Tijuana', 'Pacific Time', 'PT'],
+  ['America/Boise', 'Mountain Time', 'MT'],
+  ['America/Toronto', 'Eastern Time', 'ET'],
+])('gives %s the name of a US zone only if their clocks agree', (zone, long, short) => {
+  expect([zoneName(zone), shortZoneName(zone)]).toEqual([long, short])
 })

@@ -27,7 +27,7 @@ it('says when an event starts for its guests, most guests first, and for whom it
 
 it('says nothing if clocks show the same time for all guests, unless it is at night', () => {
   expect(say({})).toBeNull()
-  expect(say({ [pacific]: 5, 'America/Vancouver': 1 })).toBeNull()
+  expect(say({ [pacific]: 5, 'America/Tijuana': 1 })).toBeNull()
   const late = { startsAt: new Date('2098-01-16T06:00:00Z'), timeZone: pacific }
   expect(say({ [pacific]: 5 }, late)).toEqual([
     '10:00 PM in Los Angeles for 5 guests.',

@@ -8,11 +8,11 @@ import {
   freeSeats,
   type Pool,
   type SeatPlan,
-  seatOfferDeadlineOf,
   selectPartiesToSeat,
   statusAfterUndo,
   type WaitingParty,
 } from '#domains/events/seats-and-waitlist/rules'
+import { seatOfferDeadlineOf } from '#domains/events/seats-and-waitlist/rules-offer-deadline'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const hour = 3_600_000

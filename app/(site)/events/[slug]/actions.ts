@@ -22,7 +22,7 @@ import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 import { id, optional, optionalBoolean } from '#lib/text/schemas'
 import { storedSlug } from '#lib/text/slugs'
-import { timeZone } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 
 const eventFields = z.object({ eventId: id, slug: storedSlug })
 

@@ -16,7 +16,7 @@ import { getPrivacyOfNewSeries } from '#domains/events/series/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import { saveNewEvent } from './actions.ts'
 

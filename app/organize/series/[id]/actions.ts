@@ -22,6 +22,7 @@ import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
 import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#domains/events/series/queries'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import { seriesBody, seriesBreakBody, seriesDateBody, seriesEndBody } from '#domains/events/series/schema'
+import { formatSeriesPlan } from '#domains/events/series/view-preview'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
@@ -50,9 +51,10 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (!series.ok) return refused(series.failure)
   const plan = await runAction((actor) => previewSeriesEdit(actor, which.value.id, series.value))
   if (!plan.ok) return refused(plan.failure)
-  if (values.seen !== previewFingerprintOf(plan.value)) return { failure: null, values, plan: plan.value }
+  if (values.seen !== previewFingerprintOf(plan.value))
+    return { failure: null, values, plan: formatSeriesPlan(plan.value) }
   const choices = parse(choicesBody, values)
-  if (!choices.ok) return { failure: choices.failure, values, plan: plan.value }
+  if (!choices.ok) return { failure: choices.failure, values, plan: formatSeriesPlan(plan.value) }
   const saved = await runAction((actor) =>
     editSeries(actor, which.value.id, which.value.revision, series.value, choices.value, extras),
   )

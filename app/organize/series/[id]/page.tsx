@@ -28,7 +28,7 @@ import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
 import { formatDay } from '#lib/time/date-format'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import { end, publish, remove, restore, resume, saveSeries, skip, takeBreak } from './actions.ts'
 

@@ -1,4 +1,5 @@
 import type { BoardDefaults } from '#domains/site/view'
+import type { ZoneOffsets } from '#lib/time/local-time'
 import { t } from '#lib/translation/t'
 
 /** A UUID that the client made; unique on its board. */
@@ -182,6 +183,8 @@ export type Meeting = {
   overAt?: string
   hasTime: boolean
   timeZone: string
+  /** The zone's offsets around the meeting. Missing from a server of an earlier release. */
+  offsets?: ZoneOffsets
   /** The meeting's notes are published. */
   hasNotes?: boolean
   /** The event isn't published yet, so only organizers can open the board. */

@@ -4,6 +4,7 @@ import type { EventStatus } from '#domains/events/rules-status'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { offsetsAround } from '#lib/time/zone-rules'
 import { boardFromRows, type StoredBoardRow } from './board-row-mapping.ts'
 import {
   actTable,
@@ -138,7 +139,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
     now,
     over: meetingHasEnded(meeting, now),
     joinCode,
-    meeting,
+    meeting: { ...meeting, offsets: offsetsAround([new Date(meeting.startsAt)], meeting.timeZone) },
     revision,
   }
 }

@@ -2,7 +2,8 @@ import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#domain
 import type { EventBefore } from '#domains/mail/payload-and-template-types'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { joinWithAnd } from '#lib/text/wording'
-import { formatEventTime, type HourCycle } from '#lib/time/date-format'
+import { formatEventTime } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 /** The fields of an event that appear in emails and calendars. */

@@ -1,5 +1,7 @@
-import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/time/date-format'
+import { formatTime, formatTimeInput } from '#lib/time/date-format'
 import { localDateOf } from '#lib/time/dates'
+import type { HourCycle } from '#lib/time/local-format'
+import { cityOfTimeZone, currentZoneName } from '#lib/time/zone-cities'
 import { t } from '#lib/translation/t'
 
 export type ZoneCount = { timeZone: string; guests: number }

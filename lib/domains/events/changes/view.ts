@@ -1,6 +1,6 @@
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { joinWithAnd } from '#lib/text/wording'
-import type { HourCycle } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'

@@ -7,7 +7,7 @@ import { createSeries } from '#domains/events/series/commands'
 import { previewSeriesEdit } from '#domains/events/series/queries'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import { seriesBody } from '#domains/events/series/schema'
-import type { SeriesPlan } from '#domains/events/series/view'
+import { type FormattedSeriesPlan, formatSeriesPlan } from '#domains/events/series/view-preview'
 import { readUploadedPicture, resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { db } from '#lib/db/client'
@@ -60,11 +60,11 @@ export async function readEventForm(
 export async function previewOrCreateSeries(
   values: Values,
   extras: CoverAndVenue,
-): Promise<Result<{ id: string } | { plan: SeriesPlan }>> {
+): Promise<Result<{ id: string } | { plan: FormattedSeriesPlan }>> {
   const series = parse(seriesBody, values)
   if (!series.ok) return series
   const plan = await runAction((actor) => previewSeriesEdit(actor, null, series.value))
   if (!plan.ok) return plan
-  if (values.seen !== previewFingerprintOf(plan.value)) return ok({ plan: plan.value })
+  if (values.seen !== previewFingerprintOf(plan.value)) return ok({ plan: formatSeriesPlan(plan.value) })
   return runAction((actor) => createSeries(actor, series.value, copiedFrom.parse(values).copyOf, extras))
 }

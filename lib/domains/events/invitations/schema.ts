@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { maxInviteDays } from '#domains/events/recurrence/rules'
 import { answers, nameChoiceFields, seatChoiceFields } from '#domains/events/schema'
 import { clearable, id, label, optional, prose } from '#lib/text/schemas'
-import { timeZone } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 
 const daysError = () => t('Enter a number of days from 1 to 90.')

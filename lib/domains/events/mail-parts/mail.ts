@@ -31,7 +31,9 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
-import { dateTileOf, formatEventTime, formatViewerTime } from '#lib/time/date-format'
+import { formatEventTime, formatViewerTime } from '#lib/time/date-format'
+import { dateTileOf } from '#lib/time/local-format'
+import { localTimeAt } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
@@ -83,7 +85,7 @@ export async function eventCard(
   return {
     title: event.title,
     facts: [when, ...(theirs ? [theirs] : []), ...cardLocationLines(event, joinUrl)],
-    tile: dateTileOf(event.startsAt, event.timeZone),
+    tile: dateTileOf(localTimeAt(event.startsAt, event.timeZone)),
     // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
     cover: event.status === 'published' ? await coverImageForMail(event) : undefined,
     canceled: event.status === 'cancelled',

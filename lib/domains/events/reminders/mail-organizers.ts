@@ -13,7 +13,6 @@ import {
 import { isFirstEventOfOrganizer, listEventOrganizerEmails } from '#domains/events/roles/store-organizers'
 import { meetingUrlOf } from '#domains/events/rules'
 import { isReminderDue } from '#domains/events/rules-reminders'
-import { formatDeadline } from '#domains/events/seats-and-waitlist/view'
 import { findEvent } from '#domains/events/store'
 import { directionsBlocks } from '#domains/events/venue/mail'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
@@ -26,6 +25,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { formatDeadline } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 const footerReason = () => t('You got this email because you organize this event.')

@@ -1,7 +1,6 @@
 import { checkEventAcceptsRsvps } from '#domains/events/rules'
 import type { EventStatus } from '#domains/events/rules-status'
 import type { SeatMode } from '#domains/events/schema'
-import { formatTimeInput } from '#lib/time/date-format'
 import { hourMs } from '#lib/time/lengths'
 
 export type SeatStatus = 'going' | 'waitlisted'
@@ -55,26 +54,6 @@ type FreedSeatPolicy = 'given' | 'offered' | 'given-late' | 'left-free'
 /** Whether a waiting party gets a free seat only by asking. A late switch would take away the seat that they plan to use. */
 function mustAskForSeat({ from }: WaitingParty, policy: FreedSeatPolicy): boolean {
   return policy === 'left-free' || (policy === 'given-late' && from !== null)
-}
-
-/** Whether it is between 10 PM and 8 AM. */
-function isNight(at: number, timeZone: string): boolean {
-  const time = formatTimeInput(new Date(at), timeZone)
-  return time >= '22:00' || time < '08:00'
-}
-
-/** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until 2 hours before the start. */
-export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
-  // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
-  const quarter = hourMs / 4
-  let at = now.getTime()
-  for (let left = 4 * hourMs; left > 0; ) {
-    const step = quarter - (at % quarter)
-    const counted = isNight(at, timeZone) ? 0 : Math.min(step, left)
-    at += counted || step
-    left -= counted
-  }
-  return new Date(Math.min(at, startsAt.getTime() - offersEndMs))
 }
 
 /** Whether an offer lasts until two hours before the start, and so becomes a seat then. An offer to switch never does. */

@@ -1,13 +1,5 @@
 import type { SeatMode } from '#domains/events/schema'
 import type { EventPageView, Pools } from '#domains/events/view'
-import {
-  cityOfTimeZone,
-  formatTime,
-  formatUpcomingDay,
-  type HourCycle,
-  shortZoneName,
-  zonesShowSameTime,
-} from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { offerBecomesSeat } from './rules.ts'
 
@@ -92,18 +84,6 @@ export function seatsOpenedUpText(count: number, mode: SeatMode | null): string 
     : t('{count, plural, one {An in-person seat opened up for you.} other {# in-person seats opened up for you.}}', {
         count,
       })
-}
-
-/** Formats a deadline in the event's time zone, and adds the reader's local time in parentheses if it differs. */
-export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
-  const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
-  const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
-  if (readerZone === null || zonesShowSameTime(until, timeZone, readerZone)) return here
-  return t('{time} ({localTime} in {city})', {
-    time: here,
-    localTime: timeIn(readerZone),
-    city: cityOfTimeZone(readerZone),
-  })
 }
 
 /** Whether a new RSVP is offered the waitlist. Never with approval, where an organizer decides first. */

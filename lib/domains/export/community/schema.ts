@@ -17,7 +17,7 @@ import { languageOf } from '#lib/language'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text/schemas'
 import { storedSlug } from '#lib/text/slugs'
-import { isTimeZone } from '#lib/time/dates'
+import { isTimeZone } from '#lib/time/zone-input'
 import { tLater } from '#lib/translation/t'
 
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and

@@ -1,13 +1,8 @@
 import ical from 'ical.js'
 import type { ReaderContext } from '#domains/import/planned-item-types'
 import { formatTimeInput } from '#lib/time/date-format'
-import {
-  isTimeZone,
-  isValidDateString,
-  localDateOf,
-  localTimeToNearestInstant,
-  parseTimeZoneInput,
-} from '#lib/time/dates'
+import { isValidDateString, localDateOf, localTimeToNearestInstant } from '#lib/time/dates'
+import { isTimeZone, parseTimeZoneInput } from '#lib/time/zone-input'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type CalendarTime = { date: string; time: string | null; zone: string }

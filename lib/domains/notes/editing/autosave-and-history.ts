@@ -34,6 +34,7 @@ import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
 import { paths } from '#lib/paths'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
 import { type AutosaveInput, buildWithdrawnLineFilters, type TextRef, type WithdrawnLineFilters } from './rules.ts'
@@ -148,7 +149,7 @@ async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Pr
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
 export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
   const { timeZone } = await getSite()
-  const none = { formId: newId(), timeZone, versions: [], resumed: null }
+  const none = { formId: newId(), offsets: offsetsAround([new Date()], timeZone), versions: [], resumed: null }
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok || !text.value.owner) return none
   const { owner, editorId, saved } = text.value
@@ -159,7 +160,8 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   }
   const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
-  return { ...none, versions, resumed }
+  const offsets = offsetsAround([new Date(), ...versions.map(({ savedAt }) => new Date(savedAt))], timeZone)
+  return { ...none, versions, resumed, offsets }
 }
 
 /** A version and its text, without the lines that were withdrawn on the board since. */

@@ -12,7 +12,8 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { cutAtWord } from '#lib/text/unicode'
-import { formatEventTime, type HourCycle } from '#lib/time/date-format'
+import { formatEventTime } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 // What the emails after an event share.

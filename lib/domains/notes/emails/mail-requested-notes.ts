@@ -10,7 +10,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { textOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
-import type { HourCycle } from '#lib/time/date-format'
+import type { HourCycle } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { notesAndRecordingLinks } from './mail-blocks.ts'
 

@@ -5,7 +5,8 @@ import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
 import { leadingUrlOf } from '#lib/text/unicode'
-import { formatMonthAndDay, wholeMinutesOf } from '#lib/time/date-format'
+import { wholeMinutesOf } from '#lib/time/lengths'
+import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { draftCountOf, draftHeadingOf, draftWords, groupedLineKinds } from './rules-headings.ts'
 
@@ -106,7 +107,7 @@ function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): st
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
   const parts = [
     owner && escapeText(owner),
-    due && `${draftWords().due} ${formatMonthAndDay(new Date(due), 'UTC')}`,
+    due && `${draftWords().due} ${formatLocalMonthAndDay(new Date(due))}`,
   ].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }

@@ -1,6 +1,6 @@
 import type { Element, ElementContent } from 'hast'
 import { votesSuffix } from '#domains/notes/text/rules-headings'
-import { formatDayBeside } from '#lib/time/date-format'
+import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 import { type TopicItem, topicInNotesPath } from './view.ts'
 import { blockTextOf, isElement, isList } from './view-blocks.ts'

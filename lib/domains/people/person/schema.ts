@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text/schemas'
 import { withAsciiSigns } from '#lib/text/unicode'
-import { timeZone } from '#lib/time/dates'
+import { timeZone } from '#lib/time/zone-input'
 import { tField, tLater } from '#lib/translation/t'
 
 export const personName = label(tField('Your name'), 60).describe('The name that other people see.')

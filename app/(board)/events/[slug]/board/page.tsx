@@ -27,6 +27,7 @@ import { currentActor, currentCookies, currentFormDraft, currentSentForm } from 
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { paths } from '#lib/paths'
+import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { missingBoardPage } from './missing-board.tsx'
 import '../../../../../components/board/board.css'
@@ -111,6 +112,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         id: event.id,
         slug,
         ...meeting,
+        offsets: offsetsAround([new Date(startsAt)], timeZone),
         ...whatIsNext,
         logoUrl,
         seatOffer: event.rsvpsClosed ? null : seatOfferLabel(event),

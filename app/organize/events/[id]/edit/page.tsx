@@ -8,7 +8,7 @@ import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { getEventWithGuestCounts, type ManagedEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { paths } from '#lib/paths'
-import { zoneOptions } from '#lib/time/dates'
+import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
 import { saveEvent } from './actions.ts'
 

@@ -15,12 +15,12 @@ const two = act(discussingTea(), by('bo'), { type: 'propose', id: 'cats', title:
 const queue = (now: number, change: Partial<typeof event> = {}) =>
   wordsOf(drawn(two, 'ana', atEvent(createElement(TopicQueue), { ...event, ...change }), now))
 
-it('shows how many topics fit, with times in the event’s time zone', () => {
+it('shows how many topics fit, without a time of day', () => {
   expect(queue(noon)).toContain('Time for all of these')
   const late = queue(noon + minutes(50))
   expect(late).toContain('Time for 1 of 2')
-  expect(late).toMatch(/Cats .*We probably won’t get past here by 2:00 PM.* Naps/)
-  expect(queue(noon + minutes(58))).toMatch(/We probably won’t get to these by 2:00 PM.* Naps/)
+  expect(late).toMatch(/Cats .*We probably won’t get past here in time.* Naps/)
+  expect(queue(noon + minutes(58))).toMatch(/We probably won’t get to these in time.* Naps/)
 })
 
 it('says if the order was made by hand', () => {

@@ -1,6 +1,7 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { type BoardEvent, BoardEventProvider } from '#components/board/parts/event-context.tsx'
 import { AnswersProvider } from '#components/board/takeaway/answers-context.tsx'
+import { offsetsAround } from '#lib/time/zone-rules'
 
 /** An hour that starts at `noon`. */
 export const event: BoardEvent = {
@@ -8,6 +9,7 @@ export const event: BoardEvent = {
   slug: 'may',
   title: 'May',
   timeZone: 'UTC',
+  offsets: { firstMs: 0, changes: [] },
   hasTime: true,
   hasNotes: false,
   startsAt: '2026-11-12T12:00:00Z',
@@ -17,6 +19,8 @@ export const event: BoardEvent = {
 }
 
 export function atEvent(part: ReactNode, changes: Partial<BoardEvent> = {}): ReactNode {
-  const props = { event: { ...event, ...changes } } as ComponentProps<typeof BoardEventProvider>
+  const changed = { ...event, ...changes }
+  const offsets = offsetsAround([new Date(changed.startsAt)], changed.timeZone)
+  const props = { event: { ...changed, offsets } } as ComponentProps<typeof BoardEventProvider>
   return createElement(BoardEventProvider, props, createElement(AnswersProvider, null, part))
 }

@@ -12,7 +12,7 @@ import { wordsOf } from '#tests/unit/components/board/support/render-for-viewer'
 
 const room = wallBoards()
 const event = {
-  ...{ slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true },
+  ...{ slug: 'may', title: 'May', timeZone: 'UTC', offsets: { firstMs: 0, changes: [] }, hasTime: true },
   ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T12:06:00Z' },
 }
 

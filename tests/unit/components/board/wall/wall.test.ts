@@ -25,7 +25,7 @@ import { shownTo, wordsOf } from '#tests/unit/components/board/support/render-fo
 
 const room = wallBoards()
 const event = {
-  ...{ slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true },
+  ...{ slug: 'may', title: 'May', timeZone: 'UTC', offsets: { firstMs: 0, changes: [] }, hasTime: true },
   ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z' },
 }
 const wall = (board: Board, present = 2, change: Partial<WallEvent & Meeting> = {}, cancelled = false, now = noon) => {

@@ -10,6 +10,7 @@ import { env } from '#lib/env'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { paths } from '#lib/paths'
+import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import '../../../../../../components/board/wall/screen.css'
 
@@ -49,6 +50,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
       event={{
         slug,
         ...meeting,
+        offsets: offsetsAround([new Date(startsAt)], timeZone),
         next: await getNextEventSlugAndTime(event.id),
       }}
       address={address}
