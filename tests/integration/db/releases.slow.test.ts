@@ -63,7 +63,7 @@ async function open(release: string) {
 }
 
 // old-backup.test.ts has this test for 0.1.0.
-const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0']
+const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0']
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
@@ -165,6 +165,14 @@ async function importExport(release: string) {
   return { organizer: await aMember('Otto', 'organizer') }
 }
 
+/** 0.12.0 had outdated rules for Vancouver. There, the local time must stay, but what follows from it may be corrected. */
+function withoutOutdatedInstants(event: Record<string, unknown>) {
+  if (event.timeZone !== 'America/Vancouver') return event
+
+  const corrected = ['startsAt', 'endsAt', 'overAt', 'cancelledAs', 'sequence', 'updatedAt']
+  return Object.fromEntries(Object.entries(event).filter(([field]) => !corrected.includes(field)))
+}
+
 /** Today's export has each record of a release's export, with each of its fields. It only withholds more under the rule. */
 async function expectRecordsOf(release: string, count: number, organizer: { email: string }) {
   const today = await exported()
@@ -180,7 +188,8 @@ async function expectRecordsOf(release: string, count: number, organizer: { emai
   for (const [path, bytes] of lists) {
     const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
     const withoutOtto = Array.isArray(now) ? now.filter(({ email }) => email !== organizer.email) : now
-    expect(withoutOtto, path).toMatchObject(path === 'private/topics.json' ? then.map(withoutTime) : then)
+    const adjust = { 'private/topics.json': withoutTime, 'private/events.json': withoutOutdatedInstants }[path]
+    expect(withoutOtto, path).toMatchObject(adjust ? then.map(adjust) : then)
   }
 }
 
@@ -772,4 +781,51 @@ it('tells the organizers of the restore that 0.11.0 recorded', async () => {
   expect(await mailbox('olga@example.org')).toMatchObject([
     { subject: expect.stringMatching(/^Restored from a backup/) },
   ])
+})
+
+describe.each([
+  ['backup', () => open('0.12.0')],
+  ['export', () => importExport('0.12.0')],
+])('the %s of 0.12.0', (_, load) => {
+  it('keeps its records, and the day on which a resource was added', async () => {
+    const { organizer } = await load()
+
+    await expectRecordsOf('0.12.0', 27, organizer)
+    expect(await db().resource.findMany({ where: { title: 'The kettle book' } })).toMatchObject([
+      { addedDay: '2027-01-02' },
+    ])
+  })
+
+  it('shows a regular’s latest answer, and keeps a cleared one cleared', async () => {
+    const { organizer } = await load()
+
+    const { guests } = valued(await getAllGuests(organizer, (await eventCalled('Access table #03')).id))
+
+    const answers = Object.fromEntries(guests.map(({ name, earlierAnswers }) => [name, earlierAnswers ?? []]))
+    expect(answers).toMatchObject({ Ana: [{ answer: 'A seat by the door' }], Bo: [] })
+  })
+})
+
+it('keeps until when the emails with the notes of 0.12.0 wait', async () => {
+  await open('0.12.0')
+
+  const { emailsWaitUntil } = await db().notes.findFirstOrThrow({ where: { event: { title: 'Ten minutes' } } })
+
+  expect(emailsWaitUntil?.toISOString()).toMatch(/^2027-01-03T14:15:00/)
+})
+
+it('keeps in the moderator log that a board of 0.12.0 started over', async () => {
+  const { organizer } = await open('0.12.0')
+
+  const { acts } = valued(await getBoard(claimOf(organizer), (await eventCalled('Fresh start')).id))
+
+  expect(acts?.map(({ kind }) => kind)).toContain('start-over')
+})
+
+it('sends the email that 0.12.0 queued for a regular who unsubscribed', async () => {
+  await open('0.12.0')
+
+  await deliver()
+
+  expect(await mailbox('uma@example.org')).toMatchObject([{ subject: 'We’ve stopped saving you seats' }])
 })
