@@ -1,4 +1,4 @@
-import { trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { pageFieldName, trapFieldName } from '#domains/site/rules-doubtful-forms'
 import { recordUnconfirmedRequest } from '#domains/site/unconfirmed-requests'
 import { isOwnEmail } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
@@ -12,7 +12,7 @@ import { oneMorePressPage } from './one-more-press-page.ts'
 
 const tokenFieldName = 'pressToken'
 
-/** For every form with which a stranger causes an email. JSON counts too, but is never doubtful. */
+/** For every form with which a stranger causes an email. JSON and a program's form count too, but are never doubtful. */
 export const screenEmailRequest: FormScreen = async ({ actor, request, body, form }, accept) => {
   const { email = null } = body as { email?: string }
   if (email && isOwnEmail(actor, email)) return accept()
@@ -31,12 +31,18 @@ export const screenEmailRequest: FormScreen = async ({ actor, request, body, for
 export const screenConductReport: FormScreen = async ({ request, form }, accept) =>
   form && stateOf(form) === 'doubtful' ? oneMorePressPage(request, withToken(form), null) : accept()
 
-function stateOf(form: SentForm): 'first-press' | 'second-press' | 'doubtful' {
-  const text = form.values[tokenFieldName]
-  if (text === undefined) return form.values[trapFieldName] ? 'doubtful' : 'first-press'
+function stateOf(form: SentForm): 'from-program' | 'first-press' | 'second-press' | 'doubtful' {
+  const token = form.values[tokenFieldName]
+  if (token !== undefined) return isGoodToken(token, form) ? 'second-press' : 'doubtful'
+  if (form.values[trapFieldName]) return 'doubtful'
 
+  // The API offers plain forms, and a program would take the page that asks for a press for a success.
+  return form.values[pageFieldName] === undefined ? 'from-program' : 'first-press'
+}
+
+function isGoodToken(text: string, form: SentForm): boolean {
   const token = readToken(text)
-  return token && checkToken(token, tokenScopeOf(form), new Date()) === 'good' ? 'second-press' : 'doubtful'
+  return token !== null && checkToken(token, tokenScopeOf(form), new Date()) === 'good'
 }
 
 function withToken(form: SentForm): SentForm {

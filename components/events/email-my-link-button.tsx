@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
@@ -27,6 +28,7 @@ export function EmailMyLinkButton({ slug, email, isOutsider, variant }: Props): 
       <SubmitButton variant={variant} wide>
         {t('Email me my link')}
       </SubmitButton>
+      <TrapField />
     </form>
   )
 }

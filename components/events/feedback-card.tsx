@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { TrapField } from '#components/layout/trap-field.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextArea } from '#components/ui/field.tsx'
@@ -136,6 +137,7 @@ function EmailMyLinkForm({ slug, email }: { slug: string; email: string }): Reac
       <SubmitButton variant="secondary" size="small">
         {t('Email me my link')}
       </SubmitButton>
+      <TrapField />
     </form>
   )
 }

@@ -1,13 +1,19 @@
 import type { ReactNode } from 'react'
-import { trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { pageFieldName, trapFieldName } from '#domains/site/rules-doubtful-forms'
 import { t } from '#lib/translation/t'
 
-/** A field that only programs fill in: see app/doubtful-forms.ts. Its label is for browsers without styles. */
+/**
+ * A field that only programs fill in, and one that marks the form as our page's: see app/doubtful-forms.ts. The label is
+ * for browsers without styles.
+ */
 export function TrapField(): ReactNode {
   return (
-    <label className="hidden" aria-hidden="true">
-      {t('Leave this empty')}
-      <input type="text" name={trapFieldName} tabIndex={-1} autoComplete="off" />
-    </label>
+    <>
+      <input type="hidden" name={pageFieldName} value="1" />
+      <label className="hidden" aria-hidden="true">
+        {t('Leave this empty')}
+        <input type="text" name={trapFieldName} tabIndex={-1} autoComplete="off" />
+      </label>
+    </>
   )
 }

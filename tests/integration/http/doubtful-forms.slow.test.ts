@@ -18,7 +18,7 @@ import { createSite } from '#domains/site/store'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { hiddenFieldsIn, postForm, postFormAsPerson } from '#tests/integration/support/forms'
+import { hiddenFieldsIn, postForm, postFormAsPerson, postPageForm } from '#tests/integration/support/forms'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/integration/support/mails'
 import { aMember, anEvent, day, hour } from '#tests/support/community/factories'
 import { closeSite } from '#tests/support/community/members-only'
@@ -41,7 +41,7 @@ async function allowOneUnconfirmed(): Promise<void> {
   await saveEmailsPerDay(db(), 10)
 }
 
-const isNextFormDoubtful = async () => (await postForm(subscribe, { email: 'next@example.org' })).status === 200
+const isNextFormDoubtful = async () => (await postPageForm(subscribe, { email: 'next@example.org' })).status === 200
 const atAnEvent = async () => ({ params: { slug: (await anEvent()).slug } })
 
 describe.each(Object.entries({ rsvp, subscribe, signIn, offer, askForNotes, askForLink }))('%s', (_name, route) => {
@@ -49,7 +49,7 @@ describe.each(Object.entries({ rsvp, subscribe, signIn, offer, askForNotes, askF
     const options = await atAnEvent()
     const before = await fingerprint(local.databaseUrl)
 
-    const page = await (await postForm(route, { ...typed, ...trap }, options)).text()
+    const page = await (await postPageForm(route, { ...typed, ...trap }, options)).text()
     expect(page).toContain('<title>Nothing was sent yet')
     expect(page).toContain(`>${email}</bdi>`)
     expect(page.match(/<button/g)).toHaveLength(1)
@@ -65,9 +65,25 @@ describe.each(Object.entries({ rsvp, subscribe, signIn, offer, askForNotes, askF
 
     for (const values of [typed, { ...typed, ...trap }])
       expect((await postForm(route, values, { ...options, asJson: true })).status).toBe(202)
-    expect((await postForm(route, typed, options)).status).toBe(200)
+    expect((await postPageForm(route, typed, options)).status).toBe(200)
     expect((await postFormAsPerson(route, typed, options)).status).toBe(303)
     expect(await outbox()).toHaveLength(3)
+  })
+
+  it('counts a program’s plain form, but answers it as usual', async () => {
+    await allowOneUnconfirmed()
+    const options = await atAnEvent()
+
+    for (const values of [typed, typed, { ...typed, [trapFieldName]: '' }])
+      expect((await postForm(route, values, options)).status).toBe(303)
+
+    expect(await outbox()).toHaveLength(3)
+    expect(await isNextFormDoubtful()).toBe(true)
+  })
+
+  it.each([trap, { pressToken: 'x' }, { pressToken: '' }])('doubts %o without our page’s field', async (field) => {
+    expect((await postForm(route, { ...typed, ...field }, await atAnEvent())).status).toBe(200)
+    expect(await outbox()).toEqual([])
   })
 })
 
@@ -79,7 +95,7 @@ it.each([
   ['notes-request', askForNotes, confirmNotes],
 ] as const)('stops counting a request that is confirmed at /%s', async (part, ask, confirm) => {
   await allowOneUnconfirmed()
-  await postForm(ask, { ...typed, email: 'Ana@Example.org' }, await atAnEvent())
+  await postPageForm(ask, { ...typed, email: 'Ana@Example.org' }, await atAnEvent())
   expect(await isNextFormDoubtful()).toBe(true)
 
   setEnv(local)
@@ -96,7 +112,7 @@ it('allows 25 unconfirmed requests, or a tenth of a day’s emails', () => {
 })
 
 it('takes 25 of 40 forms that arrive together, and more a day later', async () => {
-  await Promise.all(Array.from({ length: 40 }, (_, at) => postForm(subscribe, { email: `junk${at}@example.org` })))
+  await Promise.all(Array.from({ length: 40 }, (_, at) => postPageForm(subscribe, { email: `junk${at}@example.org` })))
   expect(await outbox()).toHaveLength(25)
 
   await db().rateLimit.updateMany({ data: { expire: { decrement: day - hour } } })
@@ -108,36 +124,36 @@ it('takes 25 of 40 forms that arrive together, and more a day later', async () =
 it('counts a stranger’s sign-in on a site for members only, though no email leaves', async () => {
   await closeSite()
   await saveEmailsPerDay(db(), 10)
-  await postForm(signIn, { email })
+  await postPageForm(signIn, { email })
   await deliver()
 
   expect(await outbox()).toMatchObject([{ sentAt: null }])
-  expect((await postForm(signIn, { email })).status).toBe(200)
+  expect((await postPageForm(signIn, { email })).status).toBe(200)
 })
 
 it('counts no refused form, report or member’s own address, and nothing in local mode', async () => {
   await allowOneUnconfirmed()
   const [cookie = ''] = (await sessionCookie((await aMember('Ana')).sessionId)).split(';')
 
-  await postForm(rsvp, typed, { params: { slug: 'missing' } })
-  await postForm(report, { what: 'Someone shouted.' })
-  await postForm(offer, typed, { cookie })
+  await postPageForm(rsvp, typed, { params: { slug: 'missing' } })
+  await postPageForm(report, { what: 'Someone shouted.' })
+  await postPageForm(offer, typed, { cookie })
   setEnv(local)
   expect([await isNextFormDoubtful(), await isNextFormDoubtful()]).toEqual([false, false])
 
   setEnv({ ...local, mode: 'production' })
   expect([await isNextFormDoubtful(), await isNextFormDoubtful()]).toEqual([false, true])
-  expect((await postForm(report, { what: 'Someone shouted.' })).status).toBe(303)
-  expect((await postForm(askForMyLink, {}, await atAnEvent())).status).toBe(200)
+  expect((await postPageForm(report, { what: 'Someone shouted.' })).status).toBe(303)
+  expect((await postPageForm(askForMyLink, {}, await atAnEvent())).status).toBe(200)
 })
 
 it.each([{ email: 'ana' }, { plusOnes: '1' }])('shows the mistake in %o before it asks for a press', async (wrong) => {
-  const answer = await postForm(rsvp, { ...typed, ...trap, ...wrong }, await atAnEvent())
+  const answer = await postPageForm(rsvp, { ...typed, ...trap, ...wrong }, await atAnEvent())
   expect(answer.headers.get('location')).toContain('?draft=')
 })
 
 it('asks again if the token has expired, or is for other values or another form', async () => {
-  const fields = hiddenFieldsIn(await (await postForm(subscribe, { email, ...trap })).text())
+  const fields = hiddenFieldsIn(await (await postPageForm(subscribe, { email, ...trap })).text())
   expect((await postForm(subscribe, { ...fields, email: 'ben@example.org' })).status).toBe(200)
   expect((await postForm(subscribe, { ...fields, pressToken: 'x' })).status).toBe(200)
   expect((await postForm(signIn, fields)).status).toBe(200)
@@ -152,7 +168,7 @@ it('asks again if the token has expired, or is for other values or another form'
 
 it('keeps the lines and signs of a report, whose page sets no cookie', async () => {
   const what = 'He said "<b>go</b>" &amp; left.\n\nThat\'s all.'
-  const answer = await postForm(report, { what, ...trap })
+  const answer = await postPageForm(report, { what, ...trap })
   expect(answer.headers.getSetCookie()).toEqual([])
   expect(await db().report.count()).toBe(0)
 

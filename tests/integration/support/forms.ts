@@ -1,4 +1,5 @@
 import { ServerResponse } from 'node:http'
+import { pageFieldName, trapFieldName } from '#domains/site/rules-doubtful-forms'
 import { env } from '#lib/env'
 import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'
@@ -22,9 +23,14 @@ export function postForm(route: Handler, values: Values, options: Options = {}):
   return withRequestContext(context, () => route(request, { params: Promise.resolve(params) }))
 }
 
-/** Posts a form, and presses once more if the site asks for that. */
+/** The same with the fields that `TrapField` adds on our pages. */
+export function postPageForm(route: Handler, values: Values, options: Options = {}): Promise<Response> {
+  return postForm(route, { [pageFieldName]: '1', [trapFieldName]: '', ...values }, options)
+}
+
+/** Posts a page's form, and presses once more if the site asks for that. */
 export async function postFormAsPerson(route: Handler, values: Values, options: Options = {}): Promise<Response> {
-  const answer = await postForm(route, values, options)
+  const answer = await postPageForm(route, values, options)
   return answer.status === 200 ? postForm(route, hiddenFieldsIn(await answer.text()), options) : answer
 }
 
