@@ -29,6 +29,7 @@ const mailKindLabels = perLanguage(
     'role-news': t('Event changed (to people with a role)'),
     'invitation-changed': t('Event changed (to invited people)'),
     'series-changed': t('Series changed'),
+    'time-corrected': t('Calendar update'),
     'subscribe-request': t('Confirm a subscription'),
     'subscriber-asked': t('Request to subscribe, after an import'),
     'guest-asked': t('Request to RSVP, after an import'),

@@ -4,6 +4,7 @@ import { closeBoardsLeftOpen } from '#domains/board/commands-close'
 import { buildCarryOverMailBlocks } from '#domains/board/mail-carry-over'
 import { updateSeriesActivity } from '#domains/events/breaks/commands-quiet'
 import { quietSeriesMails } from '#domains/events/breaks/mail'
+import { correctEventTimes } from '#domains/events/changes/commands-correct-times'
 import { changeMails, mergedSeriesMail } from '#domains/events/changes/mail'
 import { invitedMails } from '#domains/events/changes/mail-to-invitees'
 import { guestMails } from '#domains/events/guests/mail'
@@ -75,6 +76,7 @@ export const mailTemplates: MailTemplates = {
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
+  'time-corrected': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
   ...announcementMails(readTopicTeaser),
   ...reminderMails(readTopicTeaser),
   ...roleHolderMails,
@@ -108,8 +110,9 @@ export const workers: Workers = {
   'reconcile-seats': ({ eventId }) => transaction((tx) => fillFreeSeatsFromWaitlist(tx, eventId)),
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
-  // Both look for quiet series first, since either may be the first job to run after downtime.
-  'extend-series': () => updateSeriesActivity().then(createMissingEventsOfAllSeries),
+  'correct-times': () => correctEventTimes(),
+  // Both look for quiet series before their own work, since either may be the first job to run after downtime.
+  'extend-series': () => correctEventTimes().then(updateSeriesActivity).then(createMissingEventsOfAllSeries),
   // Removes regulars who have left before it invites, since they keep each seat that they are told of.
   'remind-guests': () => updateSeriesActivity().then(endRegularsWhoLeft).then(sendDueInvitationsAndReminders),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
@@ -119,6 +122,6 @@ export const workers: Workers = {
   'check-links': () => checkLinks(),
   'finish-email-change': ({ changeId }) => finishUnopposedEmailChange(changeId),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
-  'tell-of-restore': () => tellOrganizersOfRestore(),
+  'tell-of-restore': () => correctEventTimes().then(tellOrganizersOfRestore),
   'clean-up': () => purgeExpiredData(),
 }

@@ -26,6 +26,8 @@ export type Tasks = {
   /** Puts the topics of an approved guest on the board. */
   'post-topics': { rsvpId: string }
   'ask-approval': Record<string, never>
+  /** Queued by the import of an export that was made with other zone rules. */
+  'correct-times': Record<string, never>
   'extend-series': Record<string, never>
   'remind-guests': Record<string, never>
   /** `detail` is true if an RSVP changed but kept its status. Jobs from earlier versions don't have it. */

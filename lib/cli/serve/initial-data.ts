@@ -6,7 +6,7 @@ import type { Env } from '#lib/env'
 
 /**
  * Prepares the data at startup. Creates the first organizer, if one is configured, and stores each event's calendar
- * UID, which must survive a change of the site's URL.
+ * UID, which must survive a change of the site's URL. Corrects events that were stored with older zone rules.
  * In local mode, also loads the sample community into an empty database, and adds a next event if none is planned.
  */
 export async function ensureInitialData(env: Env): Promise<void> {
@@ -31,6 +31,8 @@ export async function ensureInitialData(env: Env): Promise<void> {
   }
   const { storeAllEventUids } = await import('#domains/events/calendar/calendar-uids')
   await storeAllEventUids()
+  const { correctEventTimes } = await import('#domains/events/changes/commands-correct-times')
+  await correctEventTimes()
   if (env.organizerEmail) {
     const { ensureFirstOrganizer } = await import('#domains/people/manage/commands-make-organizer')
     await ensureFirstOrganizer(env.organizerEmail)

@@ -64,7 +64,7 @@ export type MailPayloads = {
   'seat-offered': { rsvpId: string; until: string }
   /** Tells organizers about all RSVPs that are waiting for approval. */
   'approval-needed': Record<string, never>
-  'event-changed': { rsvpId: string; sequence: number } & EventChangeDetails
+  'event-changed': { rsvpId: string; sequence: number; corrected?: true } & EventChangeDetails
   'event-cancelled': { rsvpId: string; sequence: number | null }
   'event-restored': { rsvpId: string; sequence: number } & EventChangeDetails
   /** Sent to people who had a role at a deleted draft event. */
@@ -75,6 +75,11 @@ export type MailPayloads = {
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
+  /**
+   * One person's calendar invites after new zone rules, as parts that are `corrected`. It is a kind of its own so that
+   * 0.12.0, which would write the wrong hour, can't send it during an upgrade.
+   */
+  'time-corrected': { parts: MailPart[] }
   /** Tells someone that a link of theirs made them a regular, and lets them undo it. */
   'series-booked': { seriesId: string; personId: string; bookedAt: string }
   'regular-ended': { seriesId: string; personId: string }
@@ -84,7 +89,7 @@ export type MailPayloads = {
   /** Reminds an event's organizers and role holders without a seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   /** The calendar invite of an organizer who has no seat at their own event. */
-  'organizer-invited': { eventId: string; sequence: number }
+  'organizer-invited': { eventId: string; sequence: number; corrected?: true }
   'organizer-uninvited': { eventId: string; sequence: number }
   /** Tells an organizer that subscribers will soon be invited automatically. */
   'invitation-due': { eventId: string }

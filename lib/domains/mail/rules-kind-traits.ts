@@ -49,6 +49,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'role-news': [],
   'invitation-changed': ['discarded-after-local-mode'],
   'series-changed': [],
+  'time-corrected': [],
   'series-booked': [],
   'regular-ended': [],
   'regular-unsubscribed': [],

@@ -15,7 +15,7 @@ const derived = words('SearchItem NotesTopic Mention Announcement')
 
 const onlyInBackups = words(`
   Session SignInRequest AddressChange AccessToken Webhook WebhookDelivery AuditEntry Report Offer OfferMessage OfferMatch
-  Installation NotesRequest BackupState SiteProblem Owner OrganizerInvite
+  Installation NotesRequest BackupState SiteProblem Owner OrganizerInvite ZoneRules
   RsvpRequest SubscriptionRequest ModeratorInvitation GuestMessage OutgoingMail LocalMail InboundHook FormDraft RateLimit
   Participant MergedVote Round Thumb BoardAct BoardCommand TextVersion Suggestion LinkCheck ImportedItem _prisma_migrations`)
 

@@ -13,7 +13,7 @@ allowOutageLog()
 const notShown =
   `AccessToken AddressChange Announcement AuditEntry BackupState SiteProblem BoardAct BoardCommand DeclinedAddress FormDraft GuestMessage
   InboundHook Line LocalMail Mention MergedVote OfferMessage OptOut OutgoingMail Participant Picture RateLimit Report Round
-  FormerTag Invitation OrganizerInvite Owner StoppedSeries
+  FormerTag Invitation OrganizerInvite Owner StoppedSeries ZoneRules
   RetiredEmail RsvpRequest SearchItem SeriesRegular Session SignInRequest Subscription SubscriptionRequest SuppressedAddress Thumb Webhook
   WebhookDelivery ImportedItem Installation LinkCheck NotesRequest Suggestion Tag TextVersion _prisma_migrations`.split(
     /\s+/,

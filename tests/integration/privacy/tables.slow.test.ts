@@ -28,7 +28,7 @@ const impersonal = new Set([
   'GuestMessage',
   // The mailbox exists only in local mode.
   ...['LocalMail', '_prisma_migrations'],
-  ...['Installation', 'ImportedItem', 'BackupState', 'SiteProblem'],
+  ...['Installation', 'ImportedItem', 'BackupState', 'SiteProblem', 'ZoneRules'],
 ])
 
 /** Personal tables that the download leaves out, and why. */

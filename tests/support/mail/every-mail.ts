@@ -191,6 +191,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
     about(scene, (rsvpId) => ({
       parts: (['event-changed', 'rsvp-seated'] as const).map((kind) => ({ kind, payload: { rsvpId, sequence: 0 } })),
     })),
+  'time-corrected': (scene) =>
+    about(
+      scene,
+      (rsvpId) => ({ parts: [{ kind: 'event-changed', payload: { rsvpId, sequence: 0, corrected: true } }] }),
+      { timeZone: 'America/New_York' },
+    ),
   'series-booked': async ({ site, world }) => {
     const regular = { seriesId: world.series, personId: randomUUID() }
     const to = emailOf(regular.personId)

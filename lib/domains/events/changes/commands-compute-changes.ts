@@ -1,6 +1,7 @@
 import { applySeriesSettings } from '#domains/events/recurrence/rules-inherited-settings'
 import { lockSeriesOfEvent } from '#domains/events/recurrence/store'
 import { eventIsCanceled, noSuchEvent } from '#domains/events/rules'
+import { hasSameLocalTimes, keepUncorrectedInstants } from '#domains/events/rules-corrected-times'
 import {
   checkDaylightSavingTimes,
   checkHasTimeAndPlace,
@@ -68,14 +69,13 @@ function editRequestToChange({ event, now }: LockedSeats, request: Edit, hasAudi
   if (event.revision !== revision) return editConflict(t('Someone else just saved this event.'))
   if (event.startTime && !input.startTime) return wrongField('startTime', t('The time is missing.'))
   // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
-  const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(
-    (field) => event[field] !== row.value[field],
-  )
+  const isMoved = !hasSameLocalTimes(event, row.value)
+  const edited = keepUncorrectedInstants(event, row.value)
   const possible =
     (isMoved && checkDaylightSavingTimes(input)) ||
-    checkHasTimeAndPlace(row.value, now) ||
-    checkReschedule(event, row.value, hasAudience, now)
-  return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
+    checkHasTimeAndPlace(edited, now) ||
+    checkReschedule(event, edited, hasAudience, now)
+  return possible.ok ? ok({ event, row: { ...edited, ...mergeSettings(input, event) } }) : possible
 }
 
 function statusRequestToChange(

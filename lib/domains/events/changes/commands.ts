@@ -25,6 +25,7 @@ import { pauseReleaseOfMails } from '#domains/mail/store-held'
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { tellChatsOfChanges } from './commands-chat-news.ts'
@@ -51,7 +52,8 @@ export async function computeChangeConsequences(
 
 /**
  * Saves changes to events, with their consequences. The caller must hold the Event locks. This is the only function
- * that changes an event's fields or status, or deletes it; only lib/domains/events/roles/commands-with.ts also changes `with`.
+ * that changes an event's fields or status, or deletes it; only lib/domains/events/roles/commands-with.ts also changes `with`,
+ * and `correctEventTimes` its instants.
  * A change whose plan has a `refusal` is skipped. Each person gets one email, even if several of their events change.
  */
 export async function applyChanges(
@@ -147,10 +149,13 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   if (plan.clearsRsvpPageMessages) await store.clearRsvpPageMessages(tx, eventId)
   if (thanksAt) await enqueueThankYouJob(tx, eventId, thanksAt)
   // The webhook `event.published` is enqueued by a database trigger, not here.
-  if (plan.webhook === 'event.changed') {
-    const fact = { kind: plan.webhook, subjectId: eventId, status: after.status, at: now.toISOString() }
-    await enqueueJob(tx, 'tell-webhooks', { ...fact, skipsChats: true, messageId: `msg_${newId()}` })
-  }
+  if (plan.webhook === 'event.changed') await enqueueChangedWebhook(tx, after, now)
+}
+
+/** Sends `event.changed` to programs, but not to chats. */
+export function enqueueChangedWebhook(tx: Tx, event: Pick<Event, 'id' | 'status'>, now: Date): Promise<void> {
+  const fact = { kind: 'event.changed', subjectId: event.id, status: event.status, at: now.toISOString() }
+  return enqueueJob(tx, 'tell-webhooks', { ...fact, skipsChats: true, messageId: `msg_${newId()}` })
 }
 
 function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
@@ -172,7 +177,11 @@ function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }
  * Merges each recipient's emails into one. A calendar app may read only the first attachment of a merged email, so each
  * further calendar invitation is also scheduled to be sent alone, shortly before its event.
  */
-async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
+export async function mergeMailsByRecipient(
+  tx: Tx,
+  mails: readonly UnlimitedMail[],
+  now: Date,
+): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
   const later = byRecipient.flatMap(([, parts]) =>
     parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),

@@ -1,6 +1,7 @@
 import { eventUrl, manageRsvpUrl } from '#domains/events/calendar/queries'
 import {
   calendarInvitationMail,
+  correctionTexts,
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
@@ -60,6 +61,14 @@ const openings = perLanguage(
     ] as const,
 )
 
+const isCorrection = ({ payload }: MailPart): boolean => 'corrected' in payload
+
+/** The unsent emails that a guest's updated invitation replaces, and then that invitation. */
+async function withReplacedMails(own: MailPart<'event-changed' | 'event-restored'>, to: string): Promise<MailPart[]> {
+  const kinds = ['event-changed' as const, ...openings().map(([kind]) => kind)]
+  return [...(await readUnsentMails(db(), { kinds, to, rsvpId: own.payload.rsvpId })), own]
+}
+
 /** The email with a guest's updated calendar invitation. It also reports the changes of unsent emails it replaces. */
 async function updatedInvitationMail(
   own: MailPart<'event-changed' | 'event-restored'>,
@@ -69,9 +78,9 @@ async function updatedInvitationMail(
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled')
     return roleHolderUpdateMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
-  const kinds = ['event-changed' as const, ...openings().map(([kind]) => kind)]
-  const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
-  const [, subject = t('Changed'), opening] =
+  const parts = await withReplacedMails(own, to)
+  const correction = correctionTexts()
+  const [, subject = parts.every(isCorrection) ? correction.subject : t('Changed'), opening] =
     openings().find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
   const { edits, notes } = oldValuesAndOrganizerNotesOf(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
@@ -79,6 +88,7 @@ async function updatedInvitationMail(
   return calendarInvitationMail(rsvpId, to, sequence, subject, (event, site) => {
     const changes = before && summarizeChanges(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
+    if (parts.some(isCorrection)) news.push(correction.opening)
     return [{ news: news.length > 0 ? news : [t('This event has changed. Here’s what’s new.')] }, ...notes]
   })
 }
@@ -200,7 +210,23 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
     : invitee
       ? { text: t('You’re invited.'), links: [invitee.button.link] }
       : { text: t('You have a role.'), links: [{ label: t('Event details'), url: eventUrl(event) }] }
-  return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
+  const organizer = kind === 'organizer-invited' ? await db().person.findUnique({ where: { email: to } }) : null
+  const zone = rsvp ? guestTimeZoneOf(rsvp) : organizer?.timeZone
+  return { event, reader: invitee, zone, standing, hasSeat: rsvp?.status === 'going' }
+}
+
+/** A correction reports no edit of its own, but those of the emails that it replaces. */
+async function readReportedParts(part: MailPart, to: string): Promise<MailPart[]> {
+  return part.kind === 'event-changed' && isCorrection(part) ? withReplacedMails(part, to) : [part]
+}
+
+function mergedMailTextsOf(first: MailPart, isCancelled: boolean): { subject: string; opening: string } {
+  if (isCancelled) return { subject: t('Canceled'), opening: t('These events are canceled.') }
+  if (isCorrection(first)) return correctionTexts()
+
+  return first.kind === 'moderator-chosen' || first.kind === 'event-role-assigned'
+    ? { subject: t('Published'), opening: t('These events are published now.') }
+    : { subject: t('Changed'), opening: t('These events changed.') }
 }
 
 /** Merges several emails. Each is first rendered alone, to check that it is current and to get its calendar file. */
@@ -213,7 +239,7 @@ export async function mergedSeriesMail(
   for (const part of parts) {
     const mail = await templates[part.kind](part.payload as never, to)
     const entry = mail && (await readMergedMailEntry(part, to))
-    if (mail && entry) current.push({ ...entry, part, mail })
+    if (mail && entry) current.push({ ...entry, part, mail, reported: await readReportedParts(part, to) })
   }
   const [first] = current
   const entries = [...new Map(current.map((entry) => [entry.event.id, entry])).values()]
@@ -222,14 +248,10 @@ export async function mergedSeriesMail(
   if (current.length === 1 && !deleted) return first.mail
   const site = await getSite()
   const isCancelled = first.event.status === 'cancelled'
-  const isNew = first.part.kind === 'moderator-chosen' || first.part.kind === 'event-role-assigned'
-  const [subject, opening] = isCancelled
-    ? [t('Canceled'), t('These events are canceled.')]
-    : isNew
-      ? [t('Published'), t('These events are published now.')]
-      : [t('Changed'), t('These events changed.')]
-  const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
-    const [before] = oldValuesAndOrganizerNotesOf([part]).edits
+  const { subject, opening } = mergedMailTextsOf(first.part, isCancelled)
+  const { notes } = oldValuesAndOrganizerNotesOf([...parts, ...current.flatMap(({ reported }) => reported)])
+  const blocks = entries.map(async ({ event, zone, standing, hasSeat, reported }): Promise<MailBlock[]> => {
+    const [before] = oldValuesAndOrganizerNotesOf(reported).edits
     const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
     const about = { ...(await eventCard(event, site, false, zone)), cover: undefined }
     return isCancelled
@@ -244,7 +266,7 @@ export async function mergedSeriesMail(
     site,
     [
       { news: [opening] },
-      ...paragraphs(first.event.cancelReason, ...oldValuesAndOrganizerNotesOf(parts).notes),
+      ...paragraphs(first.event.cancelReason, ...notes),
       ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && deletedEventText(deleted.title)),
       ...(moreCalendars.length > 0

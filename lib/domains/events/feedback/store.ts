@@ -122,6 +122,13 @@ export function enqueueThankYouJob(tx: Tx, eventId: string, runAt: Date | null):
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = ${thanksKeyPrefix}::text || e."id")`
 
+/** Runs a scheduled `thank-guests` now. If that is too early, the job schedules itself for the right time. */
+export async function restartQueuedThankYouJob(tx: Tx, eventId: string): Promise<void> {
+  const queued = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
+  if (queued.length > 0) await enqueueThankYouJob(tx, eventId, null)
+}
+
 /** After a rehearsal: cancels the scheduled thank-you, and lets those who got its notes on request get the real ones. */
 export async function resetNotesEmails(tx: Tx, eventId: string): Promise<void> {
   await tx.$executeRaw`SELECT FROM graphile_worker.remove_job(${thanksKeyPrefix + eventId})`

@@ -104,6 +104,12 @@ export function eventMailSubjectOf(news: string, event: { title: string }): stri
   return withLabel(news, isolateBidi(event.title))
 }
 
+/** What an email says about an invite that follows new zone rules. */
+export const correctionTexts = (): { subject: string; opening: string } => ({
+  subject: t('Calendar update'),
+  opening: t('The clock rules changed in our time zone. This email puts the right time in your calendar.'),
+})
+
 /** Says why a guest gets an email. An imported RSVP names its source, since the guest may not know this site. */
 export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom

@@ -1,3 +1,4 @@
+import { keepUncorrectedInstants } from '#domains/events/rules-corrected-times'
 import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import { serializeWithRows } from '#domains/events/rules-with'
 import {
@@ -9,7 +10,7 @@ import {
 } from '#domains/events/schema-settings'
 import type { EventRow } from '#domains/events/store'
 import type { Event } from '#lib/db/generated/client'
-import type { Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { joinWithAnd } from '#lib/text/wording'
 import { tLater } from '#lib/translation/t'
 import type { SeriesFields } from './rules.ts'
@@ -105,8 +106,9 @@ export function applySeriesSettings(
   const startsAt = day && seriesDateInPeriod(series, day) === day ? startAndEndInstantsOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
   const next = merged()
+  const row = eventRowFromInput(withUnusedSettingsReset(next, next.mode))
   return {
-    row: eventRowFromInput(withUnusedSettingsReset(next, next.mode)),
+    row: row.ok ? ok(keepUncorrectedInstants(event, row.value)) : row,
     keeps: ownSettingNames.filter((name) => own.has(name)),
   }
 }

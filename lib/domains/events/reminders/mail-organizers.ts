@@ -4,6 +4,7 @@ import { countAnnouncementRecipients, listUnannouncedEvents } from '#domains/eve
 import { readMailTopics } from '#domains/events/invitations/topics'
 import { readEventById } from '#domains/events/lists/store'
 import {
+  correctionTexts,
   eventCard,
   eventMailSubjectOf,
   practiceLine,
@@ -50,11 +51,12 @@ async function renderOwnEventMail(
   site: SiteView,
   subject: string,
   text: string,
+  readerZone: string | null = null,
 ): Promise<RenderedMail> {
   const isFirst = await isFirstEventOfOrganizer(db(), event.id, to)
   const blocks = [
     { text },
-    await eventCard(event, site, meetingUrlOf(event) ?? false),
+    await eventCard(event, site, meetingUrlOf(event) ?? false, readerZone),
     ...(await directionsBlocks(event)),
     { link: { label: t('Open in Organize'), url: env().siteUrl + paths.organizeEvent(event.id) } },
     ...(isFirst ? [practiceLine()] : []),
@@ -78,23 +80,25 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
   )
 }
 
+function inviteTextsOf(sequence: number): { subject: string; opening: string } {
+  return sequence === 0
+    ? {
+        subject: t('You’re organizing'),
+        opening: t('Here’s the calendar invite to your event. You don’t need a seat.'),
+      }
+    : { subject: t('Updated'), opening: t('Here’s the updated calendar invite to your event.') }
+}
+
 export const organizerMails = (
   teaser: TopicTeaser,
 ): Pick<MailTemplates, 'organizer-invited' | 'organizer-uninvited' | 'invitation-due'> => ({
-  'organizer-invited': async (payload, to) => {
+  'organizer-invited': async ({ corrected, ...payload }, to) => {
     const [event, invite] = [await findOwnEvent(payload.eventId, to), await findInvite(payload, to)]
     if (!event || !invite) return null
     const site = await getSite()
     const { sequence, uid, attendee } = invite
-    const mail = await (sequence === 0
-      ? renderOwnEventMail(
-          event,
-          to,
-          site,
-          t('You’re organizing'),
-          t('Here’s the calendar invite to your event. You don’t need a seat.'),
-        )
-      : renderOwnEventMail(event, to, site, t('Updated'), t('Here’s the updated calendar invite to your event.')))
+    const { subject, opening } = corrected ? correctionTexts() : inviteTextsOf(sequence)
+    const mail = await renderOwnEventMail(event, to, site, subject, opening, invite.person.timeZone)
     const description = t('Check-in and the board: {url}', { url: env().siteUrl + paths.organizeEvent(event.id) })
     const entry = { ...toCalendarEntry(event, sequence, site.name, meetingUrlOf(event)), uid, description }
     const text = personalIcsOf({ method: 'REQUEST', attendee, replies: false }, entry, site.name)

@@ -1,5 +1,6 @@
 import { listUnannouncedEvents } from '#domains/events/invitations/store'
 import { requestNotesAfterNo } from '#domains/events/invitations/store-cant-make-it'
+import { correctedInstantsOf } from '#domains/events/rules-corrected-times'
 import { isReminderDue, reminders } from '#domains/events/rules-reminders'
 import { isPublicEvent } from '#domains/events/rules-status'
 import type { Lists, RecordOf } from '#domains/export/community/schema'
@@ -51,6 +52,11 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await writeBoards(tx, lists, now)
   await restorePrivacySettings(tx, lists.boards)
   await restoreExtraTime(tx, lists.events)
+  if (lists.events.some(hasOutdatedInstants)) await enqueueJob(tx, 'correct-times', {}, { key: 'correct-times' })
+}
+
+function hasOutdatedInstants(event: RecordOf<'events'>): boolean {
+  return correctedInstantsOf({ ...event, startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt) }) !== null
 }
 
 /** Stores each end that wasn't as planned, since a board doesn't tell how long it ran over. The trigger needs the boards first. */

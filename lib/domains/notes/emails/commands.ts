@@ -1,8 +1,8 @@
 import {
   enqueueThankYouJob,
   markNextGuestsThanked,
-  notesAreQueued,
   readNotesEmailTimes,
+  restartQueuedThankYouJob,
 } from '#domains/events/feedback/store'
 import { enqueueMails, mailBatchSize } from '#domains/mail/outbox'
 import { lockNotes } from '#domains/notes/store'
@@ -35,10 +35,7 @@ export async function scheduleThankYouEmails(tx: Tx, eventId: string): Promise<v
 
 /** When the board closes, a scheduled thank-you needn't wait for the event's planned end. The job checks the other times. */
 export async function bringThankYouJobForward(eventId: string): Promise<void> {
-  const queued = await db().$queryRaw<
-    unknown[]
-  >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
-  if (queued.length > 0) await enqueueThankYouJob(db(), eventId, null)
+  await restartQueuedThankYouJob(db(), eventId)
 }
 
 function enqueueThankYouEmailBatch(eventId: string): Promise<number> {
