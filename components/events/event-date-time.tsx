@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
-import { LocalTime } from '#components/ui/local-time.tsx'
+import { YourTime } from '#components/ui/local-time.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime, formatViewerTime, isFarAhead, withZoneName } from '#lib/time/date-format'
 import { formatLocalDay, formatLocalTimeRange, formatLocalUpcomingDay, type HourCycle } from '#lib/time/local-format'
@@ -68,5 +68,5 @@ function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | nu
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? ''} />
-  return <LocalTime start={startsAt} end={endsAt} zone={timeZone} offsetMs={offsetMsAt(new Date(startsAt), timeZone)} />
+  return <YourTime start={startsAt} end={endsAt} zone={timeZone} offsetMs={offsetMsAt(new Date(startsAt), timeZone)} />
 }

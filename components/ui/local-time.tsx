@@ -20,7 +20,7 @@ function useOtherDeviceZone(at: Date, { zone, offsetMs }: EventZone): string | n
 }
 
 /** Shows a time in the device's zone, if it differs. The server can't know that, so the line is always reserved. */
-export function LocalTime({ start, end, ...eventZone }: { start: string; end: string } & EventZone): ReactNode {
+export function YourTime({ start, end, ...eventZone }: { start: string; end: string } & EventZone): ReactNode {
   const hourCycle = useHourCycle()
   const deviceZone = useOtherDeviceZone(new Date(start), eventZone)
   if (!deviceZone) return <span className="noscript:hidden">&nbsp;</span>

@@ -111,7 +111,7 @@ export const workers: Workers = {
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
   'correct-times': () => correctEventTimes(),
-  // Both look for quiet series before their own work, since either may be the first job to run after downtime.
+  // The next two look for quiet series before their own work, since either may be the first job to run after downtime.
   'extend-series': () => correctEventTimes().then(updateSeriesActivity).then(createMissingEventsOfAllSeries),
   // Removes regulars who have left before it invites, since they keep each seat that they are told of.
   'remind-guests': () => updateSeriesActivity().then(endRegularsWhoLeft).then(sendDueInvitationsAndReminders),

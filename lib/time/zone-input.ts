@@ -22,7 +22,7 @@ export type ZoneOption = { value: string; words: string; aliases?: string[] }
 
 const normalizeName = (text: string) =>
   fold(text)
-    .replace(/[_\s]+/g, ' ')
+    .replace(/[_,\s]+/g, ' ')
     .trim()
 const cityPart = (name: string) => normalizeName(name.split('/').at(-1) ?? name)
 
@@ -90,7 +90,7 @@ function findZones(typed: string): string[] {
   const named = allZoneNames.find((name) => normalizeName(name) === wanted)
   if (named) return [named.includes('/') ? canonicalZoneName(named) : (zoneGroupByName.get(named)?.name ?? named)]
 
-  const byPlace = findZonesByPlace(wanted)
+  const byPlace = findZonesByPlace(wanted.replace(/ time$/, ''))
   return byPlace.length > 0 ? byPlace : [typed.trim()].filter(isTimeZone)
 }
 

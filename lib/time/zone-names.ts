@@ -29,12 +29,16 @@ export function shortZoneName(timeZone: string): string {
   return isAbbreviated || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
 }
 
-/** The zone that a writer means by PT, MT, CT or ET: in Vancouver, PT is their own. Null for any other word. */
-export function zoneMeantBy(word: string, writersZone: string): string | null {
-  const usZone = usZones.get(word)
-  if (!usZone) return null
+/** The zone that a text names with PT, MT, CT or ET, or else null. In Vancouver, PT and PST still mean the writer's own. */
+export function zoneNamedIn(text: string, writersZone: string): string | null {
+  const [, region, season] = /\b([PMCE])([SD]?)T\b/.exec(text.toUpperCase()) ?? []
+  if (!region) return null
 
-  return abbreviationOf(writersZone) === word ? writersZone : usZone
+  const abbreviation = `${region}T`
+  if (hasMisleadingName(writersZone) && abbreviationOf(writersZone) === abbreviation) return writersZone
+
+  // Elsewhere, PST and PDT are fixed offsets.
+  return season ? null : (usZones.get(abbreviation) ?? null)
 }
 
 /** True for Vancouver: `Intl` calls it "PT", but in winter its clocks differ from those of Los Angeles. */

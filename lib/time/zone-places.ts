@@ -17,6 +17,7 @@ const places = {
     Gurgaon, Gurugram, Noida, Jaipur, Kochi, Coimbatore, Indore, Chandigarh, Lucknow, Mysore,
     Thiruvananthapuram`,
   'America/Toronto': 'Ottawa, Quebec City, Waterloo, Kitchener',
+  'America/Vancouver': 'British Columbia, Victoria BC',
   'America/Mexico_City': 'Guadalajara, Querétaro',
   'America/Sao_Paulo': 'Brasília, Curitiba, Porto Alegre, Florianópolis, Campinas',
   'Europe/Paris': 'Bordeaux, Lille, Nantes, Nice, Strasbourg, Grenoble, Montpellier, Rennes',

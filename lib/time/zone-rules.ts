@@ -24,6 +24,7 @@ function rulesOf(timeZone: string): Rules {
 function rulesThroughIntl(timeZone: string): Rules {
   const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' })
   const abbr = (at: number) => /[+-]\d\d:\d\d/.exec(format.format(at))?.[0] ?? '+00:00'
+  // The package counts minutes behind UTC, which is how long after the epoch the zone's 1970 begins.
   const utcOffset = (at: number) => Date.parse(`1970-01-01T00:00${abbr(at)}`) / minuteMs
 
   return moment.tz.zone(format.resolvedOptions().timeZone) ?? { abbr, utcOffset, untils: [] }
@@ -32,6 +33,7 @@ function rulesThroughIntl(timeZone: string): Rules {
 /** How far a zone's clocks are ahead of UTC at an instant. Every conversion on the server uses this (rule 7). */
 export function offsetMsAt(at: Date, timeZone: string): number {
   const minutesBehind = rulesOf(timeZone).utcOffset(at.getTime())
+  // A plain minus would give UTC the offset -0.
   return Math.round(0 - minutesBehind * minuteMs)
 }
 

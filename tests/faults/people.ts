@@ -5,7 +5,7 @@ import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { meetingRow } from '#tests/support/community/meeting'
+import { meetingRow, timesInUtc } from '#tests/support/community/meeting'
 
 /** The role of a client. A `turncoat` is a guest who signs in halfway; a `stranger` has not joined. */
 export type Role = 'moderator' | 'member' | 'guest' | 'turncoat' | 'stranger'
@@ -22,9 +22,8 @@ export type Person = {
 
 /** Creates an event in progress, with its board. */
 export async function aBoard(now: number = Date.now()): Promise<Id> {
-  const begun = { startsAt: new Date(now - 1_800_000), endsAt: new Date(now + 5_400_000) }
   const { id } = await db().event.create({
-    data: meetingRow({ ...begun, date: begun.startsAt.toISOString().slice(0, 10) }),
+    data: meetingRow(timesInUtc(new Date(now - 1_800_000), 7_200_000)),
   })
   await createBoardIfMissing(db(), id, true)
   return id
@@ -37,7 +36,7 @@ export type Earlier = { boardId: Id; topics: readonly Id[] }
 export async function anEarlierBoard(topics: number): Promise<Earlier> {
   const at = new Date(Date.now() - 30 * 86_400_000)
   const { id: boardId } = await db().event.create({
-    data: meetingRow({ startsAt: at, endsAt: at, date: at.toISOString().slice(0, 10) }),
+    data: meetingRow(timesInUtc(at, 0)),
   })
   await createBoardIfMissing(db(), boardId, true)
   const authorId = newId()

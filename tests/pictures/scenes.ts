@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
+import { timesInUtc } from '#tests/support/community/meeting'
 
 // Rows for states that the sample community does not have: full, canceled, hidden, closed, and unusual names.
 
@@ -58,16 +59,10 @@ export async function aMeeting(db: Client, title: string, change: object = {}): 
 }
 
 /** Two months ahead, after the sample's next event. */
-export const ahead = (): object => {
-  const startsAt = ago(-60 * 24 * 60)
-  return { startsAt, endsAt: new Date(startsAt.getTime() + 60 * minute), date: startsAt.toISOString().slice(0, 10) }
-}
+export const ahead = (): object => timesInUtc(ago(-60 * 24 * 60), 60 * minute)
 
 /** Two weeks ago. */
-export const over = (): object => {
-  const startsAt = ago(14 * 24 * 60)
-  return { startsAt, endsAt: new Date(startsAt.getTime() + 60 * minute), date: startsAt.toISOString().slice(0, 10) }
-}
+export const over = (): object => timesInUtc(ago(14 * 24 * 60), 60 * minute)
 
 export async function aPerson(db: Client, name: string): Promise<string> {
   const id = randomUUID()

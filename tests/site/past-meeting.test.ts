@@ -91,7 +91,10 @@ test('the link preview of a past event has its day, and follows a move', async (
   }
 
   const before = await readPreview()
-  await site.client.query(`UPDATE "Event" SET "startsAt" = "startsAt" - interval '1 day' WHERE "id" = $1`, [id])
+  await site.client.query(
+    `UPDATE "Event" SET "startsAt" = "startsAt" - interval '1 day', "date" = '2021-01-12' WHERE "id" = $1`,
+    [id],
+  )
   const after = await readPreview()
 
   expect([before.words, after.words]).toEqual(['We talked. · January 13, 2021', 'We talked. · January 12, 2021'])

@@ -3,7 +3,7 @@ import { formatDate, formatTimeInput } from '#lib/time/date-format'
 import { isValidDateString, localDateOf, localTimeToNearestInstant } from '#lib/time/dates'
 import { dayMs, minuteMs } from '#lib/time/lengths'
 import { isTimeZone, parseTimeZoneInput } from '#lib/time/zone-input'
-import { zoneMeantBy } from '#lib/time/zone-names'
+import { zoneNamedIn } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
@@ -267,7 +267,7 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
   }
 
   // The date library has its own rules for PT, MT, CT and ET. Ours decide.
-  const writtenZone = zoneMeantBy(/\b[PMCE]T\b/i.exec(times.text)?.[0]?.toUpperCase() ?? '', timeZone)
+  const writtenZone = zoneNamedIn(times.text, timeZone)
   const instantOf = (time: string) =>
     writtenZone
       ? localTimeToNearestInstant({ date, time, timeZone: writtenZone })

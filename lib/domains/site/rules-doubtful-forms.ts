@@ -1,4 +1,4 @@
-/** The hidden field that only programs fill in. Its name is none that browsers and password managers know. */
+/** The hidden field that only bots fill in. Its name is none that browsers and password managers know. */
 export const trapFieldName = 'remarks'
 
 /** The hidden field that tells a form of our pages from one that a program posts to the API. */

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
+import { timesInUtc } from '#tests/support/community/meeting'
 import { insert, meeting, type Site, settled, type World } from '#tests/support/roles/world'
 
 /** Every text of a secret draft starts with this word, so that a search finds it without repeating a secret. */
@@ -75,9 +76,7 @@ async function insertDraft(drafting: Drafting, startsAt: Date): Promise<SecretDr
     with: JSON.stringify([{ name: textFor(drafting, 'speaker'), line: textFor(drafting, 'speakerLine') }]),
     links: JSON.stringify([{ label: textFor(drafting, 'linkLabel'), url: urlFor(drafting, 'linkUrl') }]),
     wantedSpeakers: 1,
-    date: startsAt.toISOString().slice(0, 10),
-    startsAt,
-    endsAt: new Date(+startsAt + 3_600_000),
+    ...timesInUtc(startsAt, 3_600_000),
   })
   await insert(site, 'EventModerator', { eventId: event.id, personId: world.moderatorId })
 

@@ -25,3 +25,11 @@ export function meetingRow<Change extends object>(change: Change) {
 export function isMonthly(slug: string): boolean {
   return /^\d{4}-\d\d-\d\d-distributed-systems-chat-\d\d$/.test(slug)
 }
+
+/** An event's columns for these instants, in whole minutes. A running site corrects instants that differ from the local time. */
+export function timesInUtc(start: Date, lengthMs: number) {
+  const startsAt = new Date(+start - (+start % 60_000))
+  const endsAt = new Date(+startsAt + lengthMs)
+  const [startTime, endTime] = [startsAt.toISOString().slice(11, 16), endsAt.toISOString().slice(11, 16)]
+  return { date: startsAt.toISOString().slice(0, 10), startTime, endTime, timeZone: 'UTC', startsAt, endsAt }
+}

@@ -61,6 +61,7 @@ it('gives a board the offsets before and after a clock change', () => {
 
 it.each([
   ['6-7pm PT', 'America/Vancouver', '18:00'],
+  ['6:00 PM PST', 'America/Vancouver', '18:00'],
   ['6-7pm PT', 'America/Edmonton', '20:00'],
   ['6-7pm ET', 'America/Vancouver', '16:00'],
   ['2027-01-20T20:00:00Z', 'America/Vancouver', '13:00'],

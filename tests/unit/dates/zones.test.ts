@@ -21,6 +21,8 @@ it.each([
   ['Tripoli', 'Africa/Tripoli'],
   ['Melbourne', 'Australia/Melbourne'],
   ['Australia/Victoria', 'Australia/Sydney'],
+  ['Vancouver time', 'America/Vancouver'],
+  ['Victoria, BC', 'America/Vancouver'],
   ['Japan', 'Asia/Tokyo'],
   ['utc', 'UTC'],
   ['Etc/GMT+5', 'Etc/GMT+5'],

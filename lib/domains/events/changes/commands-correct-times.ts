@@ -1,11 +1,7 @@
 import { restartQueuedThankYouJob } from '#domains/events/feedback/store'
 import { nextCalendarSequence } from '#domains/events/rules'
-import {
-  correctedInstantsOf,
-  type Instants,
-  isLiveByEitherTime,
-  type StoredTimes,
-} from '#domains/events/rules-corrected-times'
+import { correctedInstantsOf, type Instants, type StoredTimes } from '#domains/events/rules-corrected-times'
+import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import { isPublicEvent, isPublishedAndUpcoming } from '#domains/events/rules-status'
 import { listActiveRsvps, setCalendarSequences } from '#domains/events/seats-and-waitlist/store-rsvps'
 import { enqueueMails, type UnlimitedMail } from '#domains/mail/outbox'
@@ -54,7 +50,7 @@ async function correctTogether(tx: Tx, ids: string[]): Promise<void> {
   const invites: UnlimitedMail[] = []
   for (const event of events.toSorted((one, other) => +one.startsAt - +other.startsAt)) {
     const instants = correctedInstantsOf(event)
-    if (!instants || isLiveByEitherTime(event, instants, now)) continue
+    if (!instants || isMeetingTime({ ...event, hasTime: event.startTime !== null }, now)) continue
 
     const after = await correctEvent(tx, event, instants, now)
     // Calendars have only the day of an event without a time.

@@ -66,13 +66,14 @@ export async function extendPromisedOffers(tx: Tx, before: Event, after: Event):
 
 /**
  * Replaces an instant in the payloads of an event's emails, at any depth. Otherwise a waiting email about an edit would
- * report a move, an offer's would be dropped, and people with a role would be reminded twice.
+ * report a move, one with an offer would be dropped, and people with a role would be reminded twice.
  */
 export async function replaceInstantInMails(
   tx: Tx,
   eventId: string,
-  { field, from, to }: { field: string; from: Date; to: Date },
+  { field, from, to }: { field: 'startsAt' | 'endsAt' | 'until'; from: Date; to: Date },
 ): Promise<void> {
+  // PostgreSQL prints jsonb with a space after each colon.
   const asJson = (at: Date) => `"${field}": "${at.toISOString()}"`
   await tx.$executeRaw`
     UPDATE "OutgoingMail" m SET "payload" = replace(m."payload"::text, ${asJson(from)}, ${asJson(to)})::jsonb

@@ -11,6 +11,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
 import { zoneRulesVersion } from '#lib/time/zone-rules'
 import { deliver, jobs, mailbox, outbox } from '#tests/integration/support/mails'
 import { aWebhook, aWeeklySeries } from '#tests/integration/support/webhooks'
@@ -86,6 +87,15 @@ it('corrects once with two servers, and emails only those who have an invite', a
 it('corrects at a start', async () => {
   const event = await aLateEvent()
   await ensureInitialData({ ...env(), mode: 'production' })
+  expect(await reread(event)).toMatchObject(right)
+})
+
+it.each(['tell-of-restore', 'extend-series'] as const)('corrects in the job %s', async (task) => {
+  const event = await aLateEvent()
+
+  await enqueueJob(db(), task, {})
+  await runDueJobs()
+
   expect(await reread(event)).toMatchObject(right)
 })
 
@@ -193,9 +203,11 @@ it('corrects a canceled event silently, and restores it without a new time', asy
   const event = await aLateEvent()
   const ana = await aGuest('Ana', event)
   valued(await cancelEvent(olga, event.id, 'Snow'))
+  const known = await outbox()
 
   await correctEventTimes()
 
+  expect(await outbox()).toEqual(known)
   expect(await reread(event)).toMatchObject(right)
   expect(await lastText(ana)).toContain('This event is canceled.')
   valued(await restoreEvent(olga, event.id))
@@ -215,10 +227,18 @@ it('keeps how long a past event ran over', async () => {
 })
 
 it.each([
-  ['its stored time', -90 * minute],
-  ['its true time', -10 * minute],
-])('leaves an event that is live by %s, also when it is saved', async (_by, inMs) => {
+  ['has just ended', -121 * minute],
+  ['should have begun', -10 * minute],
+])('corrects an event that %s', async (_state, inMs) => {
   const event = await aLateEventIn(inMs, hour)
+
+  await correctEventTimes()
+
+  expect(await reread(event)).toMatchObject({ startsAt: shifted(event.startsAt, -hour) })
+})
+
+it('leaves a live event, also when it is saved', async () => {
+  const event = await aLateEventIn(-90 * minute, hour)
 
   await correctEventTimes()
   valued(await patchEvent(await aMember('Olga', 'organizer'), event.id, undefined, { summary: 'Bring a mug.' }))
