@@ -43,6 +43,8 @@ export type InitialBoardState = Snapshot & {
   here?: readonly Id[]
 }
 
+type JoinOptions = { watching: true }
+
 export type BoardLive = ReturnType<typeof createBoardLive>
 
 const noCookiesRefusal = perLanguage(() => ({
@@ -69,6 +71,7 @@ export function createBoardLive(
   let guestId: Id | null = null
   let hasReachedServer = false
   let seatAdmission: Promise<Outcome> | null = null
+  let wasSeatRefused = false
   let answerJoinRequest: ((hasJoined: boolean) => void) | null = null
   const presses = createPressTracker()
 
@@ -291,11 +294,27 @@ export function createBoardLive(
     if (me || viewer.seat?.state !== 'named') return runOrAskToJoin(draft, place)
 
     // The first press admits a browser that has a seat. Presses in the meantime wait for it, so that none is lost.
-    seatAdmission ??= join(viewer.seat.name)
-    return seatAdmission.then(() => {
+    return admitSeat(viewer.seat.name).then(() =>
+      store.get().me ? runAfterJoining(draft, place) : runOrAskToJoin(draft, place),
+    )
+  }
+
+  function admitSeat(name: string, options?: JoinOptions): Promise<Outcome> {
+    seatAdmission ??= join(name, undefined, options).finally(() => {
       seatAdmission = null
-      return store.get().me ? runAfterJoining(draft, place) : runOrAskToJoin(draft, place)
     })
+    return seatAdmission
+  }
+
+  /** Joins a member or a named seat. Joining only on posting would reveal who wrote an anonymous topic. */
+  async function joinOnTyping(): Promise<void> {
+    const { me, viewer } = store.get()
+    if (me || viewer.seat?.state !== 'named') return membership.join(true)
+    if (wasSeatRefused) return
+
+    // After a refusal, Propose tries again and says what is missing.
+    const outcome = await admitSeat(viewer.seat.name, { watching: true })
+    wasSeatRefused = !outcome.ok && outcome.refusal.code !== 'unreachable'
   }
 
   function runOrAskToJoin(draft: CommandDraft, place: string): Promise<Outcome> {
@@ -340,7 +359,7 @@ export function createBoardLive(
   }
 
   /** Joins as a guest, with a seat or with the board's code, then runs the command that prompted the user to join. */
-  async function join(name: string, code?: string): Promise<Outcome> {
+  async function join(name: string, code?: string, options?: JoinOptions): Promise<Outcome> {
     guestId ??= newId()
 
     // Contact the server once before joining, to get the browser's id cookie. If the response to the join is lost,
@@ -351,7 +370,7 @@ export function createBoardLive(
     // A seat's name is as old as this page, so it must not replace a newer one.
     const guest = { name, ...(name === seat?.name && { keepName: true as const }) }
     const who = member ? { name: member.name, member: true as const } : guest
-    const outcome = await server.join({ id: guestId, ...who, ...(code && { code }) })
+    const outcome = await server.join({ id: guestId, ...who, ...options, ...(code && { code }) })
     if (!outcome.ok) {
       if (outcome.refusal.code !== 'unreachable') guestId = null
       return outcome
@@ -404,8 +423,7 @@ export function createBoardLive(
         ({ here, onCall, absent }) => store.setHere(here, onCall, absent),
         () => undefined,
       ),
-    /** Joins a member when they start typing. Joining only on posting would reveal who wrote an anonymous topic. */
-    joinOnTyping: (): void => void membership.join(true),
+    joinOnTyping: (): void => void joinOnTyping(),
     join,
     adoptSignIn,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */

@@ -20,7 +20,8 @@ export function admitSeat(board: Board, command: AdmitSeatCommand, at: Instant):
   const refused = checkAdmitSeat(board, here, command)
   if (refused) return refuse(refused)
 
-  const events = here ? markBoardOpened(board, participantId, at) : joinedEventsOf(command, at)
+  const events = here ? [] : joinedEventsOf(command, at)
+  if (here && !command.unlisted) events.push(...markBoardOpened(board, participantId, at))
 
   const isNameHidden = here?.hidden ?? command.hidden
   if (typedName !== command.name && !isNameHidden)

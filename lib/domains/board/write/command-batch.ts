@@ -279,7 +279,8 @@ export class CommandBatch {
 
     // Under the Chatham House Rule, the id must not tell whether a topic had put the person on the board already.
     const participantId = this.#participant(who)?.id ?? (this.#board.settings.chathamHouse ? newId() : id)
-    const join = joinCommandOf(this.#boardId, this.#board, who, { id, participantId, name, code, listed: true })
+    const listed = this.#isListedBy(request, who)
+    const join = joinCommandOf(this.#boardId, this.#board, who, { id, participantId, name, code, listed })
     const { personId, seat } = who
     const command: SystemCommand = { ...join, type: 'admit-seat', personId, seat, typedName: name, browser, guestId }
     const admitted = this.#decide(command, { system: true }, hash, participantId, !watching)
@@ -291,8 +292,8 @@ export class CommandBatch {
 
   /** Whether a join puts its sender on the list of people. */
   #isListedBy({ watching }: JoinRequest, who: Identity | null): boolean {
-    // `watching` means that the page joined automatically. Before the meeting it does so only when a member starts to
-    // write a topic, so showing that member in the list of people would reveal them as an author.
+    // `watching` means that the page joined automatically. Before the meeting it does so only when someone starts to
+    // write a topic, so showing them in the list of people would reveal them as an author.
     return !watching || this.#occasion() !== null || who?.moderator === true
   }
 

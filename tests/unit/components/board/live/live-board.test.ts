@@ -160,6 +160,40 @@ it.each([
   expect(store.get().refusals.board).toMatchObject({ code, message })
 })
 
+describe('a browser with a named seat', () => {
+  const anonymous = { type: 'propose', title: 'Cups', details: '', anonymous: true } as const
+
+  function seated() {
+    const { asked } = aBrowser((body) => (body ? Response.json({ version: board.version }) : boardFor('ana')))
+    const viewer = { member: null, moderator: false, going: false, seat: { name: 'Ana', state: 'named' } } as const
+    const view = viewBoard(board, 'public')
+    const page = createBoardLive({ boardId: 'board', now: noon, present: 0, viewer, view, me: null })
+    stopPage = page.start()
+    return { ...page, posts: () => asked.filter((request) => request !== 'GET') }
+  }
+
+  it('joins once on typing, so that its first anonymous topic is sent', async () => {
+    vi.useFakeTimers()
+    const { joinOnTyping, run, posts } = seated()
+    joinOnTyping()
+    joinOnTyping()
+    await vi.advanceTimersByTimeAsync(100)
+    expect(posts()).toMatchObject([{ name: 'Ana', keepName: true, watching: true }])
+
+    const sent = run(anonymous, 'form')
+    await vi.advanceTimersByTimeAsync(100)
+    expect(await sent).toMatchObject({ ok: true })
+  })
+
+  it('holds back an anonymous topic while it is still joining', async () => {
+    const { joinOnTyping, run, posts } = seated()
+    joinOnTyping()
+
+    expect(await run(anonymous, 'form')).toMatchObject({ refusal: { code: 'join-first' } })
+    expect(posts()).toMatchObject([{ watching: true }])
+  })
+})
+
 it('sends a topic with a name right after joining', async () => {
   const { run, join } = visiting()
   const proposed = run({ type: 'propose', title: 'Cups', details: '' }, 'form')
