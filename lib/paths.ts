@@ -49,6 +49,9 @@ const messagesPath = (id: string | null) => (id ? `/organize/events/${encodePart
 /** Makes a board focus its field for a new topic. */
 export const proposeFragment = '#propose'
 
+/** Makes a closed board unfold its topics and notes, and scroll to them. */
+export const boardNotesSuffix = '?all=1#all-topics'
+
 /** All URLs of the site, so that a renamed page causes a compile error instead of a dead link. */
 export const paths = {
   home: () => '/',
@@ -72,6 +75,7 @@ export const paths = {
   board: (slug: string) => `/events/${encodePart(slug)}/board`,
   proposeTopic: (slug: string) => `/events/${encodePart(slug)}/board${proposeFragment}`,
   boardTopic: (slug: string, topicId: string) => `/events/${encodePart(slug)}/board#topic-${encodePart(topicId)}`,
+  boardNotes: (slug: string) => `/events/${encodePart(slug)}/board${boardNotesSuffix}`,
   practiceBoard: () => '/practice',
   wallScreen: (slug: string) => `/events/${encodePart(slug)}/board/screen`,
   tableCards: (slug: string) => `/events/${encodePart(slug)}/board/tables`,

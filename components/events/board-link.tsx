@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { paths, proposeFragment } from '#lib/paths'
+import { boardNotesSuffix, paths, proposeFragment } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
 /** The board data that decides the link's label. Null until someone has opened the board. */
@@ -12,11 +12,19 @@ export type BoardState = {
   topics: readonly unknown[]
 } | null
 
-type BoardAction = 'propose' | 'join' | 'vote' | 'see'
+type BoardAction = 'propose' | 'join' | 'vote' | 'see' | 'read'
+
+const suffixes: Partial<Record<BoardAction, string>> = { propose: proposeFragment, read: boardNotesSuffix }
+
+/** Whether the board stands in for notes that aren't published. `listMeetingRows` asks the same in SQL. */
+export function isClosedWithTopics(board: BoardState): boolean {
+  return board?.stage === 'closed' && board.topics.length > 0
+}
 
 function mainActionOf(board: BoardState): BoardAction {
   if (board === null) return 'propose'
   if (board.live) return 'join'
+  if (isClosedWithTopics(board)) return 'read'
   if (board.stage === 'closed') return 'see'
   if (board.voting && board.topics.length > 0) return 'vote'
   return board.proposing ? 'propose' : 'see'
@@ -29,6 +37,7 @@ export function boardLinkLabel(board: BoardState): string {
     join: t('Join the board'),
     vote: t('Vote on topics'),
     see: t('See the topics'),
+    read: t('Topics and notes on the board'),
   }
   return labels[mainActionOf(board)]
 }
@@ -45,10 +54,10 @@ type Props = {
 /** The link to an event’s board. Use it once per page. */
 export function BoardLink({ slug, board, variant, wide = false, path }: Props): ReactNode {
   // Browsers keep the fragment when a seat's path redirects to the board.
-  const fragment = mainActionOf(board) === 'propose' ? proposeFragment : ''
+  const suffix = suffixes[mainActionOf(board)] ?? ''
 
   return (
-    <ButtonLink href={(path ?? paths.board(slug)) + fragment} plain={path !== undefined} variant={variant} wide={wide}>
+    <ButtonLink href={(path ?? paths.board(slug)) + suffix} plain={path !== undefined} variant={variant} wide={wide}>
       {boardLinkLabel(board)}
     </ButtonLink>
   )

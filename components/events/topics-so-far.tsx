@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { countLeftOversInSight } from '#domains/board/rules/carry-over'
 import { isSameTopic } from '#domains/search/rules-title-similarity'
 import { t } from '#lib/translation/t'
-import { BoardLink } from './board-link.tsx'
+import { BoardLink, isClosedWithTopics } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
 
 export type TopicsView = {
@@ -32,7 +32,7 @@ type Props = {
 }
 
 /**
- * Shows an event's topics and a link to the board. A live board's link is left out, as the page has it at the top.
+ * Shows an event's topics and a link to the board. The link is left out if the page has it at the top.
  * If there are few topics and the board accepts more, left-over topics are added, and then popular ones as ideas.
  */
 export function TopicsSoFar({
@@ -57,6 +57,7 @@ export function TopicsSoFar({
 
   // A board that was left open still takes topics, but the page of a past event asks for none.
   const linkedBoard = board && over ? { ...board, proposing: false, voting: false } : board
+  const hasLinkAtTop = live || (past && isClosedWithTopics(board))
   const awaitsFirstTopic = takesTopics && topics.length + secret === 0
   const remarks = [
     topics.length > most
@@ -72,7 +73,7 @@ export function TopicsSoFar({
         <TopicStickyNotes slug={slug} isOver={over} topics={topics.slice(0, most)} waiting={earlier} ideas={ideas} />
       ) : null}
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
-        {live ? null : <BoardLink slug={slug} board={linkedBoard} variant="secondary" />}
+        {hasLinkAtTop ? null : <BoardLink slug={slug} board={linkedBoard} variant="secondary" />}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
       </p>
     </Section>

@@ -4,6 +4,7 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { SmallEventCard } from '#components/events/small-event-card.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { missingNotesText } from '#domains/events/view'
 import { topicInNotesPath } from '#domains/notes/topics/view'
 import { type ListedMeeting, type MeetingDetails, splitLatestFromRest } from '#domains/notes/view-list'
 import { paths } from '#lib/paths'
@@ -111,10 +112,24 @@ function MeetingWithoutNotes({ meeting, heading }: MeetingProps): ReactNode {
     <SmallEventCard event={meeting.covered} status={meeting.status}>
       <MeetingTitle meeting={meeting} heading={heading} />
       <p className="fact text-muted">
-        <time dateTime={meeting.startsAt.toISOString()}>{dayOf(meeting)}</time> ·{' '}
-        {meeting.status === 'cancelled' ? <DraftOrCanceledBadge status={meeting.status} /> : t('No notes')}
+        <time dateTime={meeting.startsAt.toISOString()}>{dayOf(meeting)}</time> · <InsteadOfNotes meeting={meeting} />
       </p>
     </SmallEventCard>
+  )
+}
+
+function InsteadOfNotes({ meeting }: { meeting: ListedMeeting }): ReactNode {
+  if (meeting.status === 'cancelled') return <DraftOrCanceledBadge status={meeting.status} />
+
+  return meeting.hasNotesOnBoard ? <BoardNotesLink slug={meeting.slug} /> : missingNotesText(meeting, new Date())
+}
+
+/** It lies above the title's link, which covers the whole card or row. */
+function BoardNotesLink({ slug }: { slug: string }): ReactNode {
+  return (
+    <a href={paths.boardNotes(slug)} className="text-link relative inline-block py-1">
+      {t('Topics and notes on the board')}
+    </a>
   )
 }
 
@@ -169,6 +184,7 @@ function MeetingRow({ meeting }: { meeting: ListedMeeting }): ReactNode {
       </div>
       <p>
         <DraftOrCanceledBadge status={status} />
+        {meeting.hasNotesOnBoard && status !== 'cancelled' ? <BoardNotesLink slug={meeting.slug} /> : null}
         {excerpt ? <bdi>{excerpt}</bdi> : null}
         {topics.slice(0, maxShownTopics).map(({ slug, title }) => (
           <span key={slug} className="notes-list-row-topic">

@@ -16,6 +16,11 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   // The Join page takes the same token, and says what to do about a broken one.
   if (!opened) return redirectOrJsonResponse(303, [], paths.join(token))
 
-  const pathOf = new URL(request.url).searchParams.get('to') === 'event' ? paths.event : paths.board
-  return redirectOrJsonResponse(303, [opened.cookie], pathOf(opened.slug))
+  return redirectOrJsonResponse(303, [opened.cookie], destinationOf(new URL(request.url), opened.slug))
+}
+
+function destinationOf({ searchParams }: URL, slug: string): string {
+  if (searchParams.get('to') === 'event') return paths.event(slug)
+
+  return searchParams.has('all') ? paths.boardNotes(slug) : paths.board(slug)
 }

@@ -73,7 +73,7 @@ function AllTopicsAndNotes(): ReactNode {
   if (!hasTopics) return null
 
   return (
-    <details className="fold" open={use(AllTopicsContext)}>
+    <details id="all-topics" className="fold" open={use(AllTopicsContext)}>
       <summary>{t('All topics and notes')}</summary>
       <TopicGroup ids={ids.filter((id) => reachedIds.includes(id))} title={t('Discussed')} />
       <TopicGroup ids={ids.filter((id) => !reachedIds.includes(id))} title={t('Not reached')} />

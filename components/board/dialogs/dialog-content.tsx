@@ -6,7 +6,7 @@ import { EditTakeawayForm } from '#components/board/closing/edit-takeaway-form.t
 import { TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
-import { joinPromptTitleOf } from '#components/board/seat/join-prompt-texts.ts'
+import { joinPromptTitleOf, signInTitleOf } from '#components/board/seat/join-prompt-texts.ts'
 import { SignInSheet } from '#components/board/seat/sign-in-sheet.tsx'
 import { ShortcutList } from '#components/board/shortcuts/shortcut-list.tsx'
 import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
@@ -40,7 +40,6 @@ const titles = perLanguage(() => ({
   invite: t('Share'),
   people: t('People on this board'),
   name: t('Change your name'),
-  'sign-in': t('Sign in to your seat'),
   missed: t('While you were away'),
   alerts: t('Sounds and alerts'),
   shortcuts: t('Keyboard shortcuts'),
@@ -71,18 +70,21 @@ export function dialogTitleOf(dialog: DialogRequest, state: BoardState): string 
   if (dialog.kind === 'confirm') return dialog.title
   if (dialog.kind === 'topic') return topicSheetTitleOf(state, dialog.topicId)
   if (dialog.kind === 'join') return joinPromptTitleOf(state)
+  if (dialog.kind === 'sign-in') return signInTitleOf(state)
 
   return titles()[dialog.kind]
 }
 
-export function DialogContent({ dialog, close }: { dialog: DialogRequest; close: () => void }): ReactNode {
+type Props = { dialog: DialogRequest; close: () => void; onSigningIn: (isSigningIn: boolean) => void }
+
+export function DialogContent({ dialog, close, onSigningIn }: Props): ReactNode {
   switch (dialog.kind) {
     case 'menu':
       return <BoardMenu />
     case 'invite':
       return <ShareSheet />
     case 'join':
-      return <JoinPrompt close={close} />
+      return <JoinPrompt close={close} onSigningIn={onSigningIn} />
     case 'sign-in':
       return <SignInSheet idea={dialog.idea ?? ''} leave={close} />
     case 'people':

@@ -1,7 +1,7 @@
 'use client'
 
 import { X } from 'lucide'
-import { type MouseEvent, type ReactNode, type Ref, useId, useLayoutEffect, useRef } from 'react'
+import { type MouseEvent, type ReactNode, type Ref, useId, useLayoutEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
@@ -36,7 +36,8 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
   const heading = useRef<HTMLHeadingElement>(null)
   const pressed = useRef<EventTarget | null>(null)
   const hasUnsavedEdit = useRef(false)
-  const title = useBoard((state) => dialogTitleOf(dialog, state))
+  const [isSigningIn, setSigningIn] = useState(false)
+  const title = useBoard((state) => dialogTitleOf(isSigningIn ? { kind: 'sign-in' } : dialog, state))
   const hasField = dialogsWithField.includes(dialog.kind)
 
   useLayoutEffect(() => {
@@ -78,7 +79,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
       </div>
       <div className="dialog-body">
         <CloseMenuContext value={close}>
-          <DialogContent dialog={dialog} close={close} />
+          <DialogContent dialog={dialog} close={close} onSigningIn={setSigningIn} />
         </CloseMenuContext>
       </div>
       <div ref={liveRegionRef} />

@@ -7,8 +7,14 @@ import { JoinForm } from '#components/board/seat/join-form.tsx'
 import { readSignInProgress } from '#components/board/seat/sign-in-progress.ts'
 import { SignInSheet } from '#components/board/seat/sign-in-sheet.tsx'
 
+type Props = {
+  close: () => void
+  /** Lets the dialog's title follow the step. */
+  onSigningIn: (isSigningIn: boolean) => void
+}
+
 /** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
-export function JoinPrompt({ close }: { close: () => void }): ReactNode {
+export function JoinPrompt({ close, onSigningIn }: Props): ReactNode {
   const { boardId } = useBoardLive()
   const isSettled = useBoard(({ me, view, rests }) => me !== null || rests || view.stage === 'closed')
   // A sign-in on another page brings the title back. It would not bring "Post anonymously".
@@ -19,6 +25,8 @@ export function JoinPrompt({ close }: { close: () => void }): ReactNode {
   useEffect(() => {
     if (isSettled) close()
   }, [isSettled, close])
+
+  useEffect(() => onSigningIn(isSigningIn), [isSigningIn, onSigningIn])
 
   if (isSigningIn) return <SignInSheet idea={idea} leave={backToName} />
 

@@ -17,6 +17,12 @@ export function joinPromptTitleOf(state: BoardState): string {
   return namePromptOf(state).title
 }
 
+export function signInTitleOf({ me, view, joinFor }: BoardState): string {
+  const wantsToVote = joinFor?.type === 'vote' || (me?.votesMoved && view.voting)
+
+  return wantsToVote ? t('Sign in to vote') : t('Sign in to your seat')
+}
+
 export function joinButtonLabelOf(state: BoardState): string {
   return state.beforeMeeting ? namePromptOf(state).button : tIn('a board', 'Join')
 }

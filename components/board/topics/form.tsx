@@ -1,6 +1,6 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useState } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Refusal } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
@@ -9,7 +9,9 @@ import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import { isModerator, isOnBoard, needsSeat } from '#components/board/seat/people.ts'
+import { TopicReaders } from '#components/events/topic-readers.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#domains/board/model/state'
 import { TEXT_LIMITS } from '#domains/board/model/text-limits'
@@ -34,7 +36,7 @@ type Props = {
 
 /** Proposes a topic, or edits one. Drafts survive a reload. */
 export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWriting, close }: Props): ReactNode {
-  const { run, store, joinOnTyping } = useBoardLive()
+  const { run, store, practice, joinOnTyping } = useBoardLive()
   const [first] = useState(() => ({ ...emptyTopicDraft, title: idea, ...store.get().index.topics.get(topicId ?? '') }))
   const { draft, isBegun, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
   const [offersPopular, offerPopular] = useState(false)
@@ -93,6 +95,10 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
     void send(read())
   }
 
+  // Above the topics, the line waits for the first letter: a phone's first screen has no room for it.
+  const showsReaders = !practice && (scope === 'dialog' || isBegun)
+  const readersId = useId()
+
   const isMainButton =
     !useBoard((state) => isModerator(state) || !isOnBoard(state) || needsSeat(state)) || scope === 'dialog'
   const sendButton = (
@@ -116,6 +122,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
         {(control) => (
           <GrowingField
             {...control}
+            aria-describedby={cx(control['aria-describedby'], !practice && readersId) || undefined}
             ref={fields.title}
             text={draft.title}
             defaultValue={first.title}
@@ -139,6 +146,9 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
           {topicId ? null : <AnonymousCheckbox ref={fields.anonymous} scope={scope} isChecked={draft.anonymous} />}
         </div>
       )}
+      <p id={readersId} hidden={!showsReaders} className="readers-hint col-span-full">
+        <TopicReaders />
+      </p>
       {scope === 'dialog' ? (
         <div className="flex flex-wrap gap-3">
           {sendButton}

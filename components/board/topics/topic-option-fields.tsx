@@ -57,6 +57,6 @@ type AnonymousProps = { ref: RefObject<HTMLInputElement | null>; scope: string; 
 export function AnonymousCheckbox({ isChecked, ...field }: AnonymousProps): ReactNode {
   if (useBoard(({ view }) => view.settings.chathamHouse)) return null
 
-  const hint = isChecked ? t('No one on the board sees your name, not even moderators.') : null
+  const hint = isChecked ? t('Hides only your name, even from moderators.') : null
   return <Checkbox {...field} name="anonymous" label={t('Post anonymously')} hint={hint} />
 }

@@ -2,8 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { votesLeftText } from '#components/board/parts/labels-and-formatting.ts'
 import { isOnBoard } from '#components/board/seat/people.ts'
+import { Button } from '#components/ui/button.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { t } from '#lib/translation/t'
 import { shownVotesLeftOf } from './possible-votes.ts'
@@ -15,7 +17,7 @@ export function VotesLeft(): ReactNode {
   const cast = useBoard(({ view, me }) => view.settings.votesEach - (me?.votesLeft ?? 0))
   const left = useBoard(shownVotesLeftOf)
   const total = cast + left
-  if (isShown && haveMoved) return <p className="votes-left">{votesLeftText(0)}</p>
+  if (isShown && haveMoved) return <SignInToVote />
   if (!isShown || total === 0) return null
 
   return (
@@ -29,5 +31,16 @@ export function VotesLeft(): ReactNode {
       />
       <span>{votesLeftText(left)}</span>
     </div>
+  )
+}
+
+/** Votes that moved to an RSVP aren't used up: signing in reaches them. */
+function SignInToVote(): ReactNode {
+  const openDialog = useDialog()
+
+  return (
+    <Button size="small" variant="secondary" className="needs-script" onClick={() => openDialog({ kind: 'sign-in' })}>
+      {t('Sign in to vote')}
+    </Button>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { BoardState } from '#components/events/board-link.tsx'
+import { type BoardState, isClosedWithTopics } from '#components/events/board-link.tsx'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
@@ -122,7 +122,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
       ) : open ? (
         <RsvpCardBody {...props} full={full} undo={undo} />
       ) : (
-        <RsvpsClosed event={event} over={past} />
+        <RsvpsClosed event={event} board={props.board} over={past} />
       )}
       {canResendLink && props.sent === null ? (
         <ResendRsvpLink
@@ -337,7 +337,7 @@ function ModeratorRsvp({ event, acts, full, nameChoice, draft }: ModeratorRsvpPr
   )
 }
 
-function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): ReactNode {
+function RsvpsClosed({ event, board, over }: { event: EventPageView; board: BoardState; over: boolean }): ReactNode {
   if (event.status === 'cancelled')
     return (
       <div className="grid justify-items-start gap-4">
@@ -355,7 +355,7 @@ function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): 
     )
   return (
     <div className="grid justify-items-start gap-4">
-      {event.hasNotes ? null : <p>{missingNotesText(event, new Date())}</p>}
+      {event.hasNotes || isClosedWithTopics(board) ? null : <p>{missingNotesText(event, new Date())}</p>}
       <UpcomingEventsLink />
     </div>
   )

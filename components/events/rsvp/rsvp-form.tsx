@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
+import { TopicReaders } from '#components/events/topic-readers.tsx'
 import { TrapField } from '#components/layout/trap-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
@@ -34,7 +35,11 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
             {...field('topic')}
             label={t('What should we talk about?')}
             optional
-            hint={t('We’ll add it to the board, with your name unless the board hides names.')}
+            hint={
+              <>
+                <TopicReaders /> {t('The board may show your name.')}
+              </>
+            }
           />
         </UnlessTopicOnBoard>
       )}

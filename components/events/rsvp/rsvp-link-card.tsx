@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
+import { BoardLink, type BoardState, isClosedWithTopics } from '#components/events/board-link.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -89,7 +89,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
 function CardBody(props: RsvpLinkCardProps): ReactNode {
   const { link } = props
 
-  if (props.past) return <EventIsOver event={link.event} />
+  if (props.past) return <EventIsOver {...props} />
   if (link.event.status === 'cancelled') return <EventIsCanceled event={link.event} />
   if (link.state === 'unconfirmed') return <ConfirmRsvpPage {...props} />
   if (!isActiveRsvp(link.state)) return <UndoCancelForm {...props} />
@@ -98,17 +98,20 @@ function CardBody(props: RsvpLinkCardProps): ReactNode {
   return <ManageRsvp {...props} />
 }
 
-function EventIsOver({ event }: { event: EventPageView }): ReactNode {
+function EventIsOver(props: RsvpLinkCardProps): ReactNode {
   return (
     <>
       <p>{t('This event is over.')}</p>
-      {event.hasNotes ? (
-        <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink>
-      ) : (
-        <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
-      )}
+      <LinkAfterEvent {...props} />
     </>
   )
+}
+
+function LinkAfterEvent({ link: { event, boardPath }, board }: RsvpLinkCardProps): ReactNode {
+  if (event.hasNotes) return <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink>
+  if (isClosedWithTopics(board)) return <BoardLink slug={event.slug} board={board} path={boardPath} />
+
+  return <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
 }
 
 function EventIsCanceled({ event }: { event: EventPageView }): ReactNode {

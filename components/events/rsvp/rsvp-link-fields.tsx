@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
+import { TopicReaders } from '#components/events/topic-readers.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -43,9 +44,12 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
           name="topic"
           label={topicLabel}
           hint={
-            isHeld
-              ? t('We’ll add it to the board once you’re approved, with your name unless the board hides names.')
-              : t('We’ll add it to the board, with your name unless the board hides names.')
+            <>
+              <TopicReaders />{' '}
+              {isHeld
+                ? t('We’ll add it to the board once you’re approved, with your name unless the board hides names.')
+                : t('The board may show your name.')}
+            </>
           }
           optional
           defaultValue={draft?.values.topic ?? link.topic}

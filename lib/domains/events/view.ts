@@ -71,9 +71,9 @@ export function notesReplaceEventPage(event: Pick<EventView, 'status' | 'overAt'
   return event.status === 'published' && event.hasNotes && isPast(event, now)
 }
 
-/** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
-export function missingNotesText(event: { overAt: string }, now: Date): string {
-  const days = (now.getTime() - Date.parse(event.overAt)) / dayMs
+/** The message for a past event without notes. After 30 days, it no longer says "yet". */
+export function missingNotesText(event: { overAt: string | Date }, now: Date): string {
+  const days = (now.getTime() - new Date(event.overAt).getTime()) / dayMs
   return days > 30 ? t('There are no notes from this event.') : t('Notes aren’t up yet.')
 }
 

@@ -27,9 +27,12 @@ type Meeting = {
   title: string
   status: EventStatus
   startsAt: Date
+  overAt: Date
   timeZone: string
   year: string
   hasNotes: boolean
+  /** Whether no notes are published, and the board is closed and has topics. */
+  hasNotesOnBoard: boolean
   covered: EventWithCover
 }
 

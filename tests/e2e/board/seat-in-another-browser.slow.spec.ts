@@ -252,6 +252,7 @@ for (const [board, command, reason] of [
     const phone = await scan()
     await voteFor(phone, 'Naps')
     await button(sheetOf(phone), 'I have a seat').click()
+    await expect(sheetOf(phone)).toHaveAccessibleName('Sign in to vote')
     await expect(sheetOf(phone).getByText('If you joined it before')).toBeVisible({
       visible: command.type === 'lock-board',
     })

@@ -58,7 +58,7 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await visitor.goto(paths.allNotes(1))
     await expectToRead(visitor, 'one long report held up replay for an hour')
     await expectToRead(visitor, 'fewer connections were faster, surprisingly')
-    await expect(main.getByText('No notes')).toHaveCount(2)
+    await expect(main.getByText(/There are no notes from this event|Notes aren’t up yet/)).toHaveCount(2)
     await checkLooks(visitor, 'young 3 notes')
 
     await press(main, /#03/)

@@ -311,6 +311,10 @@ test.describe('on a phone, before the event', () => {
     await expect(page.getByRole('button', { name: 'Vote for Clock skew' })).toBeDisabled()
     await expect(page.locator('.topic')).toContainText('Your topic')
 
+    await bottomBar(page).getByRole('button', { name: 'Sign in to vote' }).click()
+    await page.getByRole('dialog', { name: 'Sign in to vote' }).getByRole('button', { name: 'Back' }).click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+
     // The evening was on paper, so no one has closed the board.
     await move(event.id, -3 * 24 * 60)
     await page.reload()

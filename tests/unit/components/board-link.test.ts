@@ -13,7 +13,8 @@ it.each([
   ['Vote on topics', board],
   ['Vote on topics', { ...board, stage: 'running' }],
   ['Join the board', { ...board, live: true }],
-  ['See the topics', { ...board, stage: 'closed' }],
+  ['Topics and notes on the board', { ...board, stage: 'closed' }],
+  ['See the topics', { ...board, stage: 'closed', topics: [] }],
   ['See the topics', { ...board, proposing: false, voting: false }],
 ] as const)('says “%s” for the board %j', (act, state) => expect(boardLinkLabel(state)).toBe(act))
 
@@ -23,6 +24,8 @@ it.each([
   ['/events/may/board#propose', { board: null }],
   ['/seat/abc#propose', { board: null, path: '/seat/abc' }],
   ['/events/may/board', { board }],
+  ['/events/may/board?all=1#all-topics', { board: { ...board, stage: 'closed' as const } }],
+  ['/seat/abc?all=1#all-topics', { board: { ...board, stage: 'closed' as const }, path: '/seat/abc' }],
   ['/seat/abc', { board, path: '/seat/abc' }],
 ])('leads to %s for %j', (to, props) => {
   expect(linksIn(createElement(BoardLink, { slug: 'may', ...props }))).toEqual([to])

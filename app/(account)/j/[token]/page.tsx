@@ -3,12 +3,14 @@ import type { ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { brokenLinkPage } from '#app/guard'
 import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
+import { BoardLink, isClosedWithTopics } from '#components/events/board-link.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { JoinOnlineMeetingCard } from '#components/events/join-online-meeting-card.tsx'
 import { RefreshAtStartAndEnd } from '#components/events/refresh-at-start-and-end.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { getPublicTopicsOfEvent } from '#domains/board/queries'
 import { getMeetingLinkPageData } from '#domains/events/meeting-links/meeting-links'
 import { joinLabelOf } from '#domains/events/meeting-links/view'
 import { getEvent } from '#domains/events/pages/queries'
@@ -33,6 +35,10 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   const { startsAt, endsAt, timeZone, readerZone, barrier } = link
   const isOutsider = await getIsOutsider(actor)
 
+  const board = await getPublicTopicsOfEvent(actor, event.id)
+  const hasNotesOnBoard = !event.hasNotes && isClosedWithTopics(board)
+  const offersBoard = barrier === null || barrier === 'early' || barrier === 'no-address'
+
   return (
     <Page width="narrow">
       {barrier === 'event-canceled' ? null : (
@@ -56,7 +62,10 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         >
           <AlertsOffer />
         </JoinOnlineMeetingCard>
-        {barrier === null || barrier === 'early' || barrier === 'no-address' ? (
+        {hasNotesOnBoard ? (
+          <BoardLink slug={event.slug} board={board} path={paths.seat(token)} variant="secondary" wide />
+        ) : null}
+        {offersBoard && !hasNotesOnBoard ? (
           <ButtonLink href={paths.seat(token)} variant="secondary" plain wide>
             {barrier === null ? t('Open the board') : t('See the topics')}
           </ButtonLink>

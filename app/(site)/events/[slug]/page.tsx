@@ -29,6 +29,7 @@ import { t } from '#lib/translation/t'
 import { cancelSeat, publishDraft, saveSeat, undoCancel } from './actions.ts'
 import { loadEventPage } from './load-event-page.ts'
 import {
+  ClosedBoardButton,
   Details,
   GettingThere,
   Links,
@@ -82,6 +83,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         <JoinNow event={event} option={join} />
         {join ? null : <TopButton page={page} viewer={viewer} />}
         {event.hasNotes ? <NotesButton page={page} /> : null}
+        <ClosedBoardButton page={page} />
         <Details page={page} />
 
         {viewer.summaryComesFirst ? <Summary page={page} /> : null}

@@ -1,6 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { describe, expect, it } from 'vitest'
 import { POST as postParticipant } from '#app/api/boards/[boardId]/participants/route'
+import { GET as seatRoute } from '#app/seat/[token]/route'
 import { runBoardCommand } from '#domains/board/commands'
 import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
 import { readClaim } from '#domains/board/context/guest-cookie'
@@ -52,8 +53,8 @@ function aBrowser(boardId: string) {
 }
 
 /** A running meeting with one topic. Ana has a seat, and is signed in on her phone. */
-async function aMeeting(settings: Partial<Settings> = {}) {
-  const { id, endsAt } = await anEvent({ startsAt: fromNow(-60_000), endsAt: fromNow(hour) })
+async function aMeeting(settings: Partial<Settings> = {}, laterByMs = 0) {
+  const { id, endsAt } = await anEvent({ startsAt: fromNow(laterByMs - 60_000), endsAt: fromNow(laterByMs + hour) })
   const [mo, ana] = [await aMember('Mo', 'organizer'), await aMember('Ana')]
   const seat = { id: newId(), eventId: id, personId: ana.id, status: 'going', queuedAt: new Date() } as const
   const rsvp = await db().rsvp.create({ data: seat })
@@ -81,6 +82,28 @@ describe('one seat', () => {
     expect(answer).toMatchObject({ guest: true, participantId: (await phone.see()).me?.id })
     expect([await phone.send(vote), await tablet.send(vote)]).toEqual(['already-voted', 'already-voted'])
     expect(await names()).toEqual(['Ana', 'Mo'])
+  })
+
+  it('is neither listed nor counted for typing before the meeting, in any browser', async () => {
+    const { id, ana, laptop, joinToken, names } = await aMeeting({ chathamHouse: true }, day)
+    for (const browser of [laptop, aBrowser(id)])
+      expect(await browser.join({ joinToken, keepName: true, watching: true })).toBe('accepted')
+
+    expect(await laptop.send({ type: 'propose', title: 'Cups', details: '', anonymous: true })).toBe('accepted')
+    expect(await names()).toEqual(['Mo'])
+    expect(await db().participant.findMany({ where: { personId: ana.id } })).toMatchObject([{ attended: false }])
+  })
+
+  it('leads to the board’s notes with its cookie', async () => {
+    const { joinToken: token } = await aMeeting()
+    const request = new Request(`http://127.0.0.1:3000/seat/${token}?all=1`)
+    const response = { setHeader: () => undefined } as unknown as ServerResponse
+    const context = { response, address: '127.0.0.1', loopback: true, nonce: '' }
+    const params = Promise.resolve({ token })
+    const { headers } = await withRequestContext(context, () => seatRoute(request, { params }))
+
+    expect(headers.get('location')).toMatch(/\/board\?all=1#all-topics$/)
+    expect(headers.getSetCookie()).toHaveLength(1)
   })
 
   it('votes with as many SQL statements as a member', async () => {

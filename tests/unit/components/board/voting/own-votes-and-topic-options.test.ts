@@ -1,8 +1,12 @@
+import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import { AnonymousCheckbox } from '#components/board/topics/topic-option-fields.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
+import { VotesLeft } from '#components/board/voting/votes-left.tsx'
+import { SiteAccessProvider } from '#components/ui/site-access.tsx'
+import { withFields } from '#domains/board/model/immutable-maps'
 import type { Board } from '#domains/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from '#tests/unit/components/board/support/render-for-viewer'
@@ -39,7 +43,7 @@ it('offers to propose anonymously, and explains it; existing topics stay as they
     scope: 'page',
     isChecked: true,
   })
-  expect(wordsOf(checked)).toContain('Post anonymously No one on the board sees your name, not even moderators.')
+  expect(wordsOf(checked)).toContain('Post anonymously Hides only your name, even from moderators.')
   expect(form('tea')).not.toContain('name="anonymous"')
 })
 
@@ -53,4 +57,26 @@ it('offers the other topics to merge with, except on topics that contain others'
   const three = act(withTopics(), by('bo'), { type: 'propose', id: 'cats', title: 'Cats', details: '' })
   const holds = act(three, by('mo'), { type: 'merge-topics', topicId: 'naps', intoId: 'tea' })
   expect(wordsOf(merge(holds))).toContain('Unmerge them first, or merge the other way around.')
+})
+
+it.each([
+  [false, 'Anyone on the web can read it.'],
+  [true, 'All members can read it.'],
+])('says who reads a topic, also on a private board (members only: %s)', (membersOnly, readers) => {
+  const board = withTopics(aBoard({ chathamHouse: true, notesHidden: true }))
+
+  for (const props of [
+    { scope: 'page', idea: 'Cups' },
+    { scope: 'dialog' },
+    { scope: 'dialog', topicId: 'tea' },
+  ] as const) {
+    const children = createElement(TopicForm, props)
+    expect(wordsOf(shownTo('ana', board, SiteAccessProvider, { membersOnly, children }))).toContain(readers)
+  }
+})
+
+it('offers to sign in once a guest’s votes have moved', () => {
+  const moved = { ...voting, participants: withFields(voting.participants, 'ana', { votesMoved: true }) }
+
+  expect(wordsOf(shownTo('ana', moved, VotesLeft, {}))).toBe('Sign in to vote')
 })
