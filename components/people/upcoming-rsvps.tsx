@@ -51,14 +51,14 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; 
 }
 
 function NoRsvps({ own }: { own: boolean }): ReactNode {
-  if (!own) return <p className="text-muted">{t('No upcoming RSVPs.')}</p>
-
   return (
     <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
-      <p className="text-muted">{t('No RSVPs yet. Save a seat at the next event.')}</p>
-      <ButtonLink href={paths.events()} variant="secondary">
-        {t('See upcoming events')}
-      </ButtonLink>
+      <p className="text-muted">{t('No upcoming RSVPs.')}</p>
+      {own ? (
+        <ButtonLink href={paths.events()} variant="secondary">
+          {t('See upcoming events')}
+        </ButtonLink>
+      ) : null}
     </div>
   )
 }

@@ -87,7 +87,7 @@ export function LibraryPageForm({ who, action, values, existingTags, history, st
       <TagField
         {...field('tags')}
         existing={existingTags}
-        hint={t('Put commas between them. People can search for tag:raft.')}
+        hint={t('Put commas between them. People can search for tag:basics.')}
       />
       <TextArea
         {...field('ideas')}

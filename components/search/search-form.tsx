@@ -35,7 +35,7 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
               label={t('Search for')}
               hint={tIn(
                 'begin with a subject and a month instead; keep tag: and after:',
-                'Try paper from last spring, “at least once”, -word, tag:raft, after:2024.',
+                'Try book from last spring, “exact words”, -word, tag:basics, after:2024.',
               )}
               defaultValue={typed}
               limit={maxQueryLength}

@@ -3,15 +3,19 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { EventRole } from '#domains/events/roles/rules'
 import { rolesPhrase } from '#domains/events/roles/view'
 import type { GuestState } from '#domains/events/rules-guest-state'
+import { othersWaitForMySeat } from '#domains/events/seats-and-waitlist/view'
+import type { EventPageView } from '#domains/events/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
-const seatDialog = perLanguage(() => ({
+const seatDialog = (othersWait: boolean) => ({
   question: t('Give up your seat?'),
-  text: t('It can go to the next person on the waitlist right away, so you may not get it back.'),
+  text: othersWait
+    ? t('It can go to the next person on the waitlist right away, so you may not get it back.')
+    : t('This cancels your RSVP.'),
   yes: t('Give up my seat'),
   no: t('Keep my seat'),
-}))
+})
 const waitlistDialog = perLanguage(() => ({
   question: t('Leave the waitlist?'),
   text: t('You’ll lose your place in line.'),
@@ -25,13 +29,20 @@ const requestDialog = perLanguage(() => ({
   no: t('Keep my RSVP'),
 }))
 
+function dialogOf(event: EventPageView, state: GuestState) {
+  if (state === 'going') return seatDialog(othersWaitForMySeat(event))
+
+  return state === 'to-approve' ? requestDialog() : waitlistDialog()
+}
+
+type Props = { event: EventPageView; state: GuestState; roles: readonly EventRole[] }
+
 /**
- * The button that cancels an RSVP. It asks for confirmation, because the seat goes to the next person at once. `roles`
+ * The button that cancels an RSVP. It asks for confirmation, because the seat may go to the next person at once. `roles`
  * are the event roles that the guest also gives up.
  */
-export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
-  const { question, text, yes, no } =
-    state === 'going' ? seatDialog() : state === 'to-approve' ? requestDialog() : waitlistDialog()
+export function CancelRsvpButton({ event, state, roles }: Props): ReactNode {
+  const { question, text, yes, no } = dialogOf(event, state)
   const rolesWarning =
     roles.length > 0
       ? ` ${t('You also give up {roles}, so we can ask someone else.', { roles: rolesPhrase(roles) })}`

@@ -255,7 +255,7 @@ function MemberRsvp({
             <TextLink href={`${paths.settings()}#series`}>{t('Change that')}</TextLink>
           </p>
         ) : null}
-        <CancelRsvpButton state={mine.state} roles={roles} />
+        <CancelRsvpButton event={event} state={mine.state} roles={roles} />
       </form>
     )
   return (

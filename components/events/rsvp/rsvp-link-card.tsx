@@ -19,7 +19,12 @@ import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
 import { undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
-import { seatsOpenedUpText, unansweredOfferText, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
+import {
+  othersWaitForMySeat,
+  seatsOpenedUpText,
+  unansweredOfferText,
+  waitsForFreeSeats,
+} from '#domains/events/seats-and-waitlist/view'
 import type { EventPageView } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
@@ -140,7 +145,6 @@ function NameAndTopicForm({ token, link, draft, board, changeId }: RsvpLinkCardP
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, join, ticket } = props
   const { event } = link
-  const pool = event.pools?.[event.mine?.mode ?? 'in-person'] ?? event
   const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -151,7 +155,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const mayDeclineOffer = link.state === 'offered'
   const cancelForm = (
     <RsvpActionForm token={token} action="cancel">
-      <CancelRsvpButton state={link.state} roles={link.roles} />
+      <CancelRsvpButton event={event} state={link.state} roles={link.roles} />
     </RsvpActionForm>
   )
 
@@ -180,7 +184,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       {hasOffer ? <SeatOffer token={token} event={event} readerZone={props.readerZone} /> : null}
       {mayDeclineOffer ? cancelForm : null}
       {asksStillComing ? (
-        <StillComingPrompt token={token} roles={link.roles} othersWait={pool.waiting > 0} />
+        <StillComingPrompt token={token} roles={link.roles} othersWait={othersWaitForMySeat(event)} />
       ) : (
         <GuestStateNotice link={link} done={done} />
       )}

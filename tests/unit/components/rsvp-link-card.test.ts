@@ -127,6 +127,16 @@ it('tells a party that does not fit about the waitlist before it confirms', () =
   expect(confirming(0)).toMatch(/Confirm to save your seat.*Just me<.*Me and 1 guest \(waitlist\)/s)
 })
 
+it('names the waitlist before canceling only if someone waits for that kind of seat', () => {
+  const dialog = (change: object) =>
+    /Give up your seat\?.*?Keep my seat/s.exec(shown({ event: { ...event, ...change } }))?.[0]
+  const pools = { 'in-person': { capacity: 5, going: 1, waiting: 0 }, online: { capacity: 1, going: 1, waiting: 1 } }
+
+  expect(dialog({ waiting: 1 })).toContain('waitlist')
+  expect(dialog({ waiting: 0 })).not.toContain('waitlist')
+  expect(dialog({ waiting: 1, pools })).not.toContain('waitlist')
+})
+
 it('asks before it releases a seat that others wait for', () => {
   const asked = (waiting: number) => shown({ state: 'going', asksStillComing: true, event: { ...event, waiting } })
   expect(asked(1)).toContain('Give up your seat?')

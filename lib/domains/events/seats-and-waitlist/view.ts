@@ -72,6 +72,11 @@ export function waitsForFreeSeats(event: EventPageView): boolean {
   return hasFreeSeats(pools?.[mine.wanted ?? mine.mode ?? 'in-person'] ?? event, 1 + mine.plusOnes)
 }
 
+/** Whether someone waits for the kind of seat that the viewer has. */
+export function othersWaitForMySeat(event: EventPageView): boolean {
+  return (event.pools?.[event.mine?.mode ?? 'in-person'] ?? event).waiting > 0
+}
+
 export const waitlistExplanation = () =>
   t(
     'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, until 2 hours before the start. After that, they get it at once.',

@@ -58,7 +58,7 @@ export default async function SignInLinkPage({
           <StickyButtons>
             <SubmitButton wide>{t('Sign in on this device')}</SubmitButton>
           </StickyButtons>
-          {actor.kind === 'member' ? (
+          {actor.kind === 'member' && actor.email !== link.email ? (
             <p className="text-fine text-muted">
               {tRich('You’re signed in as {name} right now. This switches accounts.', {
                 name: <bdi>{actor.name}</bdi>,
