@@ -15,6 +15,7 @@ import { setOwnSeriesStopped } from '#domains/events/rsvp/stop-series'
 import { regularSwitch } from '#domains/events/series/schema'
 import { cancelAddressChange, requestAddressChange } from '#domains/people/account/email-change'
 import { resetCalendarUrl } from '#domains/people/account/personal-calendar-url'
+import { setOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import {
   endOtherSessions,
   endSession,
@@ -86,6 +87,14 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
   return runForm(form, subscriptionSwitch, {
     command: (actor, { to }) => setOwnSubscription(actor, to),
     done: () => redirectToSettingsSection('invitations'),
+  })
+}
+
+/** Turns the member's reminders and thank-yous on or off. */
+export async function switchReminders(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, onOrOffBody, {
+    command: (actor, { to }) => setOwnWantsReminders(actor, to === 'on'),
+    done: () => redirectToSettingsSection('reminders'),
   })
 }
 

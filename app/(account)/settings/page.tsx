@@ -22,6 +22,7 @@ import { getIsAlwaysNamed } from '#domains/events/rsvp/name-choice'
 import { getOwnStoppableSeries } from '#domains/events/rsvp/stop-series'
 import { getCalendarToken } from '#domains/people/account/personal-calendar-url'
 import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#domains/people/account/queries'
+import { getOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import { getIsSubscribed } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import type { Actor } from '#lib/auth/actor'
@@ -45,6 +46,7 @@ import {
   switchFindable,
   switchInvitations,
   switchRegular,
+  switchReminders,
   switchStoppedSeries,
 } from './actions.ts'
 
@@ -109,8 +111,9 @@ export default async function SettingsPage(): Promise<ReactNode> {
 }
 
 async function Switches({ actor }: { actor: Actor }): Promise<ReactNode> {
-  const [subscribed, series, isAlwaysNamed, findable] = await Promise.all([
+  const [subscribed, wantsReminders, series, isAlwaysNamed, findable] = await Promise.all([
     getIsSubscribed(actor),
+    getOwnWantsReminders(actor),
     getSeriesForRegularSignup(actor),
     getIsAlwaysNamed(actor),
     getOwnSearchVisibility(actor),
@@ -124,6 +127,14 @@ async function Switches({ actor }: { actor: Actor }): Promise<ReactNode> {
           action={switchInvitations}
           label={t('Invite me to future events')}
           hint={t('We email you invitations, and sometimes news.')}
+        />
+      </div>
+      <div id="reminders">
+        <OnOffForm
+          isOn={wantsReminders}
+          action={switchReminders}
+          label={t('Send me reminders and thank-yous')}
+          hint={t('If this is off, we only remind you when you have a role, or people are waiting for a seat.')}
         />
       </div>
       <div id="series">

@@ -8,6 +8,7 @@ import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { withoutPictures } from '#lib/markdown/without-pictures'
+import { paths } from '#lib/paths'
 import { escapeHtml } from '#lib/text/html'
 import { directionOf, hasRightToLeft } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
@@ -57,6 +58,11 @@ export type MailSender = {
 }
 
 export const organizerFooter = () => t('You got this email because you’re an organizer.')
+
+/** The footer's link to the switch for reminders and thank-yous. */
+export function emailSettingsLink(siteUrl: string): MailLink {
+  return { label: t('Choose which emails you get'), url: `${siteUrl}${paths.settings()}#reminders` }
+}
 
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
 export function isolateBidi(text: string): string {
@@ -266,19 +272,27 @@ const headHtml = (subject: string, darkColor: string) =>
  * Renders an email as plain text and HTML. The HTML uses fixed-width tables, since Outlook for Windows supports little
  * else. `about` is the subject, and `why` is the footer's sentence on why the reader gets the email.
  */
-export function renderMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
+export function renderMail(
+  about: string,
+  from: MailSender,
+  all: readonly MailBlock[],
+  why: string,
+  footerLink?: MailLink,
+): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)
   // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
   const blocks = blocksFor(from, all)
   const footer = footerOf(blocks, why, contactEmail)
-  const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer.join('\n')}\n`
+  const footerText = (footerLink ? [...footer, linkText(footerLink)] : footer).join('\n')
+  const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footerText}\n`
   const rows = [
     mailLogo ? textRowHtml(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',
     textRowHtml(name, `${small};font-weight:600;padding:0 0 16px`, escapeHtml(name), 'muted'),
     ...blocks.map((block) => blockToHtml(block, shades.light)),
     ...footer.map((line) => textRowHtml(line, `${small};padding:8px 0 0`, escapeHtml(line), 'muted')),
+    footerLink ? textRowHtml(footerLink.label, `${small};padding:8px 0 0`, linkHtml(footerLink, shades.light.rim)) : '',
   ]
   const html = `<!doctype html><html lang="${siteLanguage()}">${headHtml(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewTextOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))

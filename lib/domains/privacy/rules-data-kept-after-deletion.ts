@@ -22,6 +22,7 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     columns: ['Person.findable', 'SearchItem.*'],
   },
   { what: t('Whether you asked us to show your name at future events too.'), columns: ['Person.alwaysNamed'] },
+  { what: t('Whether you want reminders and thank-yous.'), columns: ['Person.wantsReminders'] },
   { what: t('How often you replaced the address of your own calendar.'), columns: ['Person.calendarGeneration'] },
   {
     what: t('Whether and when an organizer blocked you, and whether one hid your name.'),

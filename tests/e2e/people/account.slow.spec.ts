@@ -30,6 +30,12 @@ for (const scripts of [true, false])
           await page.getByRole('switch', { name }).click()
           await expect(page.getByRole('switch', { name })).toBeChecked({ checked })
         }
+
+      const reminders = page.locator('#reminders').getByRole('switch', { name: 'Send me reminders and thank-yous' })
+      for (const checked of [false, true]) {
+        await reminders.click()
+        await expect(reminders).toBeChecked({ checked })
+      }
     })
 
     test('a fold of the settings opens for its anchor, its error and its result', async ({ page, request }) => {

@@ -126,6 +126,22 @@ it('keeps which topics were taken back, and tells it by the title in an export o
   expect(await takenBack()).toEqual([{ boardId: next.id }])
 })
 
+it('keeps who turned reminders off, and reminds everyone in an export of 0.12.0', async () => {
+  await openCommunity()
+  const { email } = await db().person.findFirstOrThrow({ where: { role: 'member' } })
+  await db().person.update({ where: { email }, data: { wantsReminders: false } })
+  const files = await movedOut()
+  const turnedOff = () => db().person.findMany({ where: { wantsReminders: false }, select: { email: true } })
+  valued(await tryImport(files))
+  expect(await turnedOff()).toEqual([{ email }])
+
+  await movedOut()
+  const people: object[] = JSON.parse(String(files.get('private/people.json')))
+  const older = JSON.stringify(people.map((person) => ({ ...person, wantsReminders: undefined })))
+  valued(await tryImport(new Map(files).set('private/people.json', Buffer.from(older))))
+  expect(await turnedOff()).toEqual([])
+})
+
 it('keeps the ids of notes in the feeds, also those from an export of 0.6.0', async () => {
   const feedIds = async () => (await getFeed()).items.map(({ id }) => id).sort()
   const { past } = await openCommunity()

@@ -113,6 +113,7 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   await write(olive, last.id, ['Add **jitter**.'])
   expect(await readTopicTeaser(next)).toEqual({
     topics: [{ title: 'Left over', isLeftOver: true, isInNotes: false }],
+    countOnBoard: 0,
     lastTime: [],
   })
   await publish(olive, last.id)

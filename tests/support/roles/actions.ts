@@ -58,6 +58,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: signedIn,
     send: ({ series }) => ({ seriesId: series, to: 'off' }),
   },
+  '(account)/settings/actions.ts switchReminders': { cells: signedIn, send: () => ({ to: 'on' }) },
   '(account)/settings/actions.ts switchAlwaysNamed': { cells: signedIn, send: () => ({ to: 'off' }) },
   '(account)/settings/actions.ts switchFindable': { cells: signedIn, send: () => ({ to: 'off' }) },
   '(account)/settings/actions.ts replaceCalendar': { cells: signedIn, send: () => ({}) },

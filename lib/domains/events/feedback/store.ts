@@ -35,7 +35,7 @@ const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestIsCounted}
 
 // SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
 const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${onWaitlistSql('r')} AND ${guestIsCounted} OR ${waitedInVain})
-  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
+  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL AND p."wantsReminders"
   AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
   AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}
   AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`

@@ -18,6 +18,8 @@ export type MailTopics = {
   approved: TeaserTopic[]
   /** The same, as an email lists them now. Empty if there are none. */
   blocks: MailBlock[]
+  /** How many topics are on the board, approved or not. Zero while they are secret. */
+  countOnBoard: number
   /** A takeaway from last time's published notes. */
   lastTime: MailBlock[]
   /** What an organizer is shown: the first topics, approved or not. */
@@ -33,7 +35,7 @@ export type MailTopics = {
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 
 export async function readMailTopics(event: EventWithTopics, teaser: TopicTeaser): Promise<MailTopics> {
-  const { topics, lastTime } = await teaser(event)
+  const { topics, countOnBoard, lastTime } = await teaser(event)
   const isAccepted = ({ title }: TeaserTopic) => event.inviteTopics.includes(hashOf(title))
   const isApproved = (topic: TeaserTopic) => topic.isInNotes || isAccepted(topic)
 
@@ -44,6 +46,7 @@ export async function readMailTopics(event: EventWithTopics, teaser: TopicTeaser
   return {
     approved,
     blocks: topicBlocksOf(approved),
+    countOnBoard,
     lastTime,
     preview: {
       blocks: topicBlocksOf(first),

@@ -193,7 +193,9 @@ export type TeaserTopic = { title: string; isLeftOver: boolean; isInNotes: boole
  * Reads what an email can say about an event's content: its topics, then those left over from earlier events, and a line about
  * last time. `lib/domains/wire.ts` injects the implementation, which reads the board and the notes.
  */
-export type TopicTeaser = (event: { id: string }) => Promise<{ topics: TeaserTopic[]; lastTime: MailBlock[] }>
+export type TopicTeaser = (event: {
+  id: string
+}) => Promise<{ topics: TeaserTopic[]; countOnBoard: number; lastTime: MailBlock[] }>
 
 /** Builds the questions that an email asks a guest, with a link to answer. `lib/domains/wire.ts` injects this function. */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>

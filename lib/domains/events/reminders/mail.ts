@@ -19,20 +19,21 @@ import { listRolesOfPersonAtEvent } from '#domains/events/roles/store'
 import { isReminderDue } from '#domains/events/rules-reminders'
 import { joinOnlineInsteadBlocks } from '#domains/events/seats-and-waitlist/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
-import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
+import { emailSettingsLink, isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite } from '#domains/site/queries'
+import { env } from '#lib/env'
 import { dayAfter, localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { readRolesLine } from './mail-role-holders.ts'
-import { hasFewerReminders, markReminderUnsent } from './store.ts'
+import { hasFewerReminders, markReminderUnsent, wantsReminder } from './store.ts'
 
-/** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled. */
+/** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled, or the guest has turned it off. */
 export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
     const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.status !== 'going' || rsvp.event.status !== 'published') return null
     const { event } = rsvp
-    if (!isReminderDue(reminder, event.startsAt, new Date())) {
+    if (!isReminderDue(reminder, event.startsAt, new Date()) || !(await wantsReminder(rsvpId, reminder))) {
       await markReminderUnsent(rsvpId, reminder)
       return null
     }
@@ -45,6 +46,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       ...(roles.includes('moderator') ? [practiceLine()] : []),
     ]
     const onlineInstead = await joinOnlineInsteadBlocks(rsvp)
+    const topics = await readMailTopics(event, teaser)
 
     if (reminder === 'hour')
       return renderMail(
@@ -53,6 +55,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         [
           { text: t('We start within the hour. See you there.') },
           await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
+          ...topicCountBlocks(topics.countOnBoard),
           ...takePartBlocks(rsvp),
           ...onlineInstead,
           ...roleNote,
@@ -60,10 +63,10 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
         ],
         rsvpFooterReason(rsvp),
+        emailSettingsLink(env().siteUrl),
       )
     const seatLimit = event.separateSeats && event.mode === 'online' ? event.onlineSeats : event.capacity
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
-    const topics = await readMailTopics(event, teaser)
     const day = todayOrTomorrowBlocks(event.startsAt, guestTimeZoneOf(rsvp) ?? event.timeZone)
     if (reminder === 'day' && !(await hasFewerReminders(event.id)))
       return renderMail(
@@ -81,12 +84,14 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { link: { label: t('Keep or release my seat'), url: link } },
           { small: t('If you don’t answer, you keep your seat.') },
           ...onlineInstead,
+          ...topicCountBlocks(topics.countOnBoard),
           ...topics.blocks,
           topicsLine(rsvp),
           ...roleNote,
           ...(await directionsAndTicketBlocks(rsvp)),
         ],
         rsvpFooterReason(rsvp),
+        emailSettingsLink(env().siteUrl),
       )
     return renderMail(
       eventMailSubjectOf(t('Coming up'), event),
@@ -97,6 +102,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         ...roleNote,
         { text: t('Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.') },
         topicsButton(rsvp),
+        ...topicCountBlocks(topics.countOnBoard),
         ...topics.blocks,
         ...topics.lastTime,
         ...(await directionsAndTicketBlocks(rsvp)),
@@ -104,9 +110,17 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
       rsvpFooterReason(rsvp),
+      emailSettingsLink(env().siteUrl),
     )
   },
 })
+
+/** Unlike a title, a number needs no organizer's approval. */
+function topicCountBlocks(count: number): MailBlock[] {
+  if (count === 0) return []
+
+  return [{ text: t('{count, plural, one {# topic is} other {# topics are}} on the board.', { count }) }]
+}
 
 /** The last reminder's button: to the call, or in person to the board. With shared seats, a guest may come either way. */
 function takePartBlocks(rsvp: RsvpForMail): MailBlock[] {

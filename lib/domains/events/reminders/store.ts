@@ -1,3 +1,4 @@
+import { eventOrganizersSql } from '#domains/events/roles/store-organizers'
 import {
   type OptionalMail,
   type Reminder,
@@ -6,6 +7,7 @@ import {
   resendAfterDelayMs,
   type SiteReminderSetting,
 } from '#domains/events/rules-reminders'
+import { isWaiting } from '#domains/events/seats-and-waitlist/store-rsvp-updates'
 import { sqlInterval } from '#domains/events/store'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -79,6 +81,27 @@ function replacesReminder(reminder: Reminder): Prisma.Sql {
   return Prisma.sql`(${isRecent} OR (m."payload"->>'remindsOf')::timestamptz > e."startsAt" - ${sqlInterval(resendAfterDelayMs.week)})`
 }
 
+/** SQL: whether person `p` has a role at event `e`, or organizes it. An offer to moderate is no role yet. */
+const hasRole = Prisma.sql`(EXISTS (SELECT FROM "EventModerator" h WHERE h."eventId" = e."id" AND h."personId" = p."id")
+  OR EXISTS (SELECT FROM "EventRole" h WHERE h."eventId" = e."id" AND h."personId" = p."id" AND h."role" <> 'moderator')
+  OR EXISTS (SELECT FROM "ModeratorInvitation" h WHERE h."eventId" = e."id" AND h."email" = p."email")
+  OR EXISTS (SELECT FROM ${eventOrganizersSql} h WHERE h."eventId" = e."id" AND h."personId" = p."id"))`
+
+/** SQL: whether someone waits for the kind of seat that RSVP `r` has at event `e`. */
+const othersWaitForSeat = Prisma.sql`EXISTS (SELECT FROM "Rsvp" q WHERE q."eventId" = e."id" AND ${isWaiting}
+  AND (NOT e."separateSeats" OR coalesce(q."wantedMode", q."mode", 'in-person') = coalesce(r."mode", 'in-person')))`
+
+/** SQL: whether the settings of person `p` allow this reminder of RSVP `r`. They can't stop one that others depend on. */
+const wantsReminderSql = (reminder: Reminder) =>
+  Prisma.sql`(p."wantsReminders" OR ${hasRole} ${reminder === 'day' ? Prisma.sql`OR ${othersWaitForSeat}` : Prisma.empty})`
+
+export async function wantsReminder(rsvpId: string, reminder: Reminder): Promise<boolean> {
+  const rows = await db().$queryRaw<unknown[]>`
+    SELECT 1 FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
+     WHERE r."id" = ${rsvpId}::uuid AND ${wantsReminderSql(reminder)}`
+  return rows.length > 0
+}
+
 /**
  * Marks guests who are due a reminder as reminded, and returns them. It skips rows that another worker has locked, so
  * no one is reminded twice. The day-before reminder asks “Still coming?”, so it clears any earlier answer.
@@ -95,6 +118,7 @@ export async function markDueGuestsReminded(
       SELECT r."id", e."startsAt", p."email" FROM "Event" e
         JOIN "Rsvp" r ON r."eventId" = e."id" JOIN "Person" p ON p."id" = r."personId"
        WHERE ${isReminderDueSql(reminder)} AND r."status" = 'going' AND NOT ${isReminded(reminder)}
+         AND ${wantsReminderSql(reminder)}
          ${reminder === 'day' ? Prisma.sql`AND NOT (${regularsSkipDayReminderSql} AND ${isRegular})` : Prisma.empty}
          -- Skip guests who were imported after the reminder became due, so that an import triggers no reminders.
          AND (r."importedFrom" IS NULL OR r."createdAt" < e."startsAt" - ${sqlInterval(from)})
@@ -107,7 +131,7 @@ export async function markDueGuestsReminded(
     RETURNING r."id" AS "rsvpId", due."email"`
 }
 
-/** Marks a reminder as not sent, because the event was moved before sending. It is sent when it is due again. */
+/** Marks a reminder as not sent, because its email was dropped. It is sent when it is due again. */
 export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Promise<void> {
   await db().$executeRaw`UPDATE "Rsvp" SET ${columns[reminder]} = NULL WHERE "id" = ${rsvpId}::uuid`
 }

@@ -129,6 +129,7 @@ export const recordSchemas = {
     hasSignedIn: flag,
     findable: flag,
     alwaysNamed: flag.default(false),
+    wantsReminders: flag.default(true),
     createdAt: instant,
     removedAt: instant.nullable(),
   }),

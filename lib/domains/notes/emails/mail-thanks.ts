@@ -10,7 +10,7 @@ import {
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
-import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
+import { emailSettingsLink, isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import {
   type EventWithNotes,
   readEventWithNotes,
@@ -22,9 +22,10 @@ import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
 import { makeToken } from '#lib/auth/token'
-import { db } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
+import { enqueueJob } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { highlightBlocks, inviteToNextEvent, notesAndRecordingLinks, outcomeBlocks } from './mail-blocks.ts'
@@ -41,10 +42,11 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     if (!seated && !came && !waited) return null
 
     const subscriptionId = await findActiveSubscriptionId(db(), to)
-    const isUnwanted = (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
+    const isUnwanted =
+      !rsvp.person.wantsReminders || (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (!notes || isUnwanted || !(await mayEmailNotes(db(), event.id))) {
-      await markGuestUnthanked(db(), rsvpId)
+      await (isUnwanted ? dropUnwantedThankYou(rsvpId, event.id) : markGuestUnthanked(db(), rsvpId))
       return null
     }
 
@@ -64,6 +66,14 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       why: rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
     })
   },
+}
+
+/** If the guest also requested the notes, that email was left out for the thank-you, and is due again. */
+function dropUnwantedThankYou(rsvpId: string, eventId: string): Promise<void> {
+  return transaction(async (tx) => {
+    await markGuestUnthanked(tx, rsvpId)
+    await enqueueJob(tx, 'send-requested-notes', { eventId })
+  })
 }
 
 const hadSeatReason = () => t('You got this email because you had a seat at this event.')
@@ -124,6 +134,7 @@ async function thankYouMail(event: Event, content: Content, reader: Reader): Pro
       ...(reader.isSubscriber ? [] : [offerToSubscribe]),
     ],
     reader.why,
+    emailSettingsLink(env().siteUrl),
   )
 }
 
@@ -145,6 +156,7 @@ async function waitedInVainMail(
       block,
     ],
     why,
+    emailSettingsLink(env().siteUrl),
   )
   return { ...mail, headers }
 }

@@ -29,6 +29,7 @@ export const readTopicTeaser: TopicTeaser = async ({ id }) => {
 
   return {
     topics: [...titles].map((title) => ({ title, isLeftOver: !proposed.has(title), isInNotes: published.has(title) })),
+    countOnBoard: board?.secret === 0 ? board.topics.length : 0,
     lastTime: lastTime ? [lastTimeBlock(lastTime)] : [],
   }
 }

@@ -6,7 +6,7 @@ import { sendDueInvitationsAndReminders } from '#domains/events/reminders/comman
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { db } from '#lib/db/client'
-import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
+import { aMember as aBoardMember, accepted, aGuest, aTopic, joins, run } from '#tests/integration/support/board'
 import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
 import { endWithNotes, timesIn } from '#tests/integration/support/invited-people'
 import { mailbox } from '#tests/integration/support/mails'
@@ -163,10 +163,43 @@ it.each([
   expect(await received(bo.email)).toMatch(new RegExp(`We meet ${word}\\..*- Clock skew`, 's'))
 })
 
+it.each([150, 20, 0.5])('counts the topics that a guest can read, %d hours before, and quotes none', async (hours) => {
+  const { event, received, propose } = await scene()
+  const moderator = await aBoardMember('Mo', 'organizer')
+  await joins(moderator, event.id)
+  const bo = await aMember('Bo')
+  valued(await rsvpAsMember(bo, event.id))
+  await propose(unseen)
+  await propose('Clock skew')
+  accepted(await run(moderator.claim, event.id, { type: 'hide', what: 'topic', targetId: await propose('Rude') }))
+  await db().outgoingMail.deleteMany()
+  await db().event.update({ where: { id: event.id }, data: timesIn(hours / 24) })
+
+  await sendDueInvitationsAndReminders()
+  const text = await received(bo.email)
+  expect(text).toContain('2 topics are on the board.')
+  expect(text).not.toContain(unseen)
+})
+
+it('counts no topics while they are hidden until voting', async () => {
+  const { event, received, propose } = await scene()
+  const bo = await aMember('Bo')
+  valued(await rsvpAsMember(bo, event.id))
+  await propose('Clock skew')
+  await db().board.updateMany({ data: { topicsHidden: true, version: { increment: 1 } } })
+  await db().outgoingMail.deleteMany()
+
+  await sendDueInvitationsAndReminders()
+  const text = await received(bo.email)
+  expect(text).toContain('What should we talk about?')
+  expect(text).not.toContain('on the board.')
+})
+
 it('keeps a topic accepted while five others are ahead of it', async () => {
   const { event, olive } = await scene()
   const boardWith = (titles: string) => async () => ({
     topics: [...titles].map((title) => ({ title, isLeftOver: false, isInNotes: false })),
+    countOnBoard: titles.length,
     lastTime: [],
   })
 

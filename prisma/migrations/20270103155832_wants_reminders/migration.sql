@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Person" ADD COLUMN     "wantsReminders" BOOLEAN NOT NULL DEFAULT true;
