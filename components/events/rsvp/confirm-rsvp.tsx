@@ -117,7 +117,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
 
 /** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
 function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Props): ReactNode {
-  // If the guest already has an RSVP, Confirm leaves its seats as they are, so only a new RSVP shows seat details.
+  // If the guest already has an RSVP, Confirm keeps its kind of seat, and its plus-ones have a field of their own.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
   const losesTopic = Boolean(link.topic) && board?.stage === 'closed'
@@ -192,18 +192,28 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
         </details>
       </div>
       <StickyButtons>
-        {canAddPlusOne(link) ? (
-          <Checkbox
-            name="asPlusOne"
-            label={t('Add a guest to my RSVP')}
-            defaultChecked={link.plusOnes > (link.known?.rsvp?.plusOnes ?? 0)}
-          />
-        ) : null}
+        <SavedPlusOnesField link={link} draft={draft} />
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} />
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
+  )
+}
+
+/** For a second RSVP. The form starts at “Just me”, so a smaller number there is no wish to give up seats. */
+function SavedPlusOnesField({ link, draft }: Pick<Props, 'link' | 'draft'>): ReactNode {
+  if (!link.known?.rsvp) return null
+
+  const saved = link.known.rsvp.plusOnes
+  const most = canAddPlusOne(link) ? link.event.plusOnes : saved
+  const chosen = Math.min(most, Number(draft?.values.plusOnes ?? Math.max(saved, link.plusOnes)))
+
+  return (
+    <>
+      <input type="hidden" name="replacePlusOnes" value="on" />
+      <PlusOnesField most={most} chosen={chosen} errors={draft?.failure.fields?.plusOnes} />
+    </>
   )
 }
 

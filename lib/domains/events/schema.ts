@@ -97,6 +97,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
       'If the RSVP was requested with the cookie of a guest on the board, moves that guest’s votes to this person. Does nothing unless voting is open, the board admits the person, and they have no votes.',
     ),
     asPlusOne: optionalBoolean.describe('If the email address already has an RSVP, adds a plus-one to it.'),
+    replacePlusOnes: optionalBoolean.describe(
+      'If the email address already has an RSVP, `plusOnes` replaces its number of plus-ones.',
+    ),
     topic: optional(label(tField('The topic'), 140)),
     mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),

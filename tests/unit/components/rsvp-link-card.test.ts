@@ -209,3 +209,15 @@ it('fills a regular’s form with their earlier answer, and says so', () => {
   expect(page).toContain('value="No steps"')
   expect(page).toContain('your earlier answer')
 })
+
+it.each([
+  [0, 2, { plusOnes: 3 }, 2],
+  [2, 0, { plusOnes: 3 }, 2],
+  [2, 3, { plusOnes: 1 }, 2],
+  [1, 3, { plusOnes: 3, rsvpsClosed: true }, 1],
+])('starts a second RSVP with %i plus-ones saved and %i typed, under %o, at %i', (saved, typed, settings, first) => {
+  const known = { otherName: null, rsvp: { state: 'going', plusOnes: saved } }
+  const html = shown({ state: 'unconfirmed', known, plusOnes: typed, event: { ...event, ...settings } })
+  expect(html.match(/(?<=<option value=")\d(?=" selected)/g)).toEqual([String(first)])
+  expect(html).toContain('name="replacePlusOnes"')
+})

@@ -13,6 +13,7 @@ it('finds the fields of objects, unions and wrapped schemas', () => {
     'useTypedName',
     'moveVotes',
     'asPlusOne',
+    'replacePlusOnes',
     'topic',
     'mode',
     'plusOnes',

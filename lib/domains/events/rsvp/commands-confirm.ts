@@ -39,7 +39,9 @@ import {
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &
-  OwnSeatChoices & { [Choice in 'subscribe' | 'asPlusOne' | 'moveVotes' | 'useTypedName']?: boolean | undefined }
+  OwnSeatChoices & {
+    [Choice in 'subscribe' | 'asPlusOne' | 'replacePlusOnes' | 'moveVotes' | 'useTypedName']?: boolean | undefined
+  }
 
 /** One click on Confirm. It carries the client's IP `address`, since batches run outside the HTTP request. */
 type ConfirmAttempt = LinkContext & {
@@ -213,9 +215,10 @@ async function finishGuest(
 ): Promise<Result<RsvpActionResult>> {
   const { actor, person, email, input, request, earlierRsvp } = attempt
 
-  if (earlierRsvp && input.asPlusOne) {
-    const added = await changePlusOnes(tx, attempt.token, earlierRsvp.plusOnes + 1)
-    if (!added.ok) return added
+  const plusOnes = changedPlusOnesOf(attempt)
+  if (plusOnes !== null) {
+    const changed = await changePlusOnes(tx, attempt.token, plusOnes)
+    if (!changed.ok) return changed
   }
 
   const hasRole = !attempt.isNewPerson && (await hasPrivilegedRole(tx, person))
@@ -242,8 +245,17 @@ async function finishGuest(
     await subscribeConfirmedEmail(tx, { email, source: 'rsvp', askedAt: request.createdAt }, attempt.address)
 
   if (signsIn) return ok({ session: { id: newId(), email } })
-  if (earlierRsvp) return ok({ ...noSession, outcome: input.asPlusOne ? 'plus-one' : 'unchanged' })
+  if (earlierRsvp) return ok({ ...noSession, outcome: plusOnes === null ? 'unchanged' : 'plus-one' })
   return ok(noSession)
+}
+
+/** The new number of plus-ones for the RSVP that the address already has. Null if nothing changes. */
+function changedPlusOnesOf({ input, earlierRsvp }: MatchedAttempt): number | null {
+  if (!earlierRsvp) return null
+  if (input.asPlusOne) return earlierRsvp.plusOnes + 1
+
+  const { replacePlusOnes, plusOnes = earlierRsvp.plusOnes } = input
+  return replacePlusOnes && plusOnes !== earlierRsvp.plusOnes ? plusOnes : null
 }
 
 /** If the address already has an RSVP, another typed name is more likely that of a second person. */

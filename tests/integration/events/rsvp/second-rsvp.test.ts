@@ -83,6 +83,28 @@ it('adds the second person as a plus-one, once', async () => {
 })
 
 it.each([
+  [{ plusOnes: 3 }, 1, 'unchanged'],
+  [{ plusOnes: 3, asPlusOne: true }, 2, 'plus-one'],
+  [{ plusOnes: 3, replacePlusOnes: true }, 3, 'plus-one'],
+  [{ plusOnes: 0, replacePlusOnes: true }, 0, 'plus-one'],
+  [{ plusOnes: 1, replacePlusOnes: true }, 1, 'unchanged'],
+  [{ replacePlusOnes: true }, 1, 'unchanged'],
+  [{ plusOnes: 4, replacePlusOnes: true }, 1, 'seats-taken'],
+])('with one plus-one saved, confirming with %o leaves %i', async (said, plusOnes, outcome) => {
+  const { event, link } = await twoRequests({ plusOnes: 4, capacity: 4 }, { plusOnes: 1 })
+  const done = await confirm(link, said)
+  expect(done.ok ? done.value.outcome : done.failure.code).toBe(outcome)
+  expect(await rsvpsOf(event)).toMatchObject([{ plusOnes }])
+})
+
+it('keeps plus-ones beyond a limit that was lowered since', async () => {
+  const { event, link } = await twoRequests({ plusOnes: 2 }, { plusOnes: 2 })
+  await db().event.update({ where: { id: event.id }, data: { plusOnes: 0 } })
+  valued(await confirm(link, { plusOnes: 2, replacePlusOnes: true }))
+  expect(await rsvpsOf(event)).toMatchObject([{ plusOnes: 2 }])
+})
+
+it.each([
   [{ plusOnes: 0 }, 'invalid'],
   [{ plusOnes: 1, capacity: 1 }, 'seats-taken'],
 ])('refuses a plus-one at an event with %o, and keeps the request open', async (settings, code) => {
