@@ -201,6 +201,7 @@ export const paths = {
     resourcesAt: (url: string) => `/api/resources?url=${encodePart(url.toWellFormed())}`,
     event: (slug: string) => `/api/events/${encodePart(slug)}`,
     rsvps: (slug: string) => `/api/events/${encodePart(slug)}/rsvps`,
+    rsvpCode: (slug: string) => `/api/events/${encodePart(slug)}/rsvps/code`,
     rememberedRsvpLink: (slug: string) => `/api/events/${encodePart(slug)}/rsvps/my-link`,
     rsvpLink: (slug: string) => `/api/events/${encodePart(slug)}/rsvps/link`,
     forgetSeat: (slug: string) => `/api/events/${encodePart(slug)}/rsvps/forget`,

@@ -13,6 +13,9 @@ type Props = {
   again: string
   /** Where the email went. Null if the browser blocks cookies, or the form was sent long ago. */
   sentTo: SentForm | null
+  /** Where to enter the email's code, if it has one. */
+  codeForm?: ReactNode
+  tone?: 'success' | 'info'
   children: ReactNode
 }
 
@@ -20,12 +23,20 @@ type Props = {
  * Tells the user that we emailed a link. `children` says what the link does, and must not reveal whether the email
  * address is known.
  */
-export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props): ReactNode {
+export function CheckYourEmailNotice({
+  mailbox,
+  again,
+  sentTo,
+  codeForm,
+  tone = 'success',
+  children,
+}: Props): ReactNode {
   return (
     <div className="grid gap-4">
-      <Notice tone="success" title={t('Check your email.')}>
+      <Notice tone={tone} title={t('Check your email.')}>
         {children}
       </Notice>
+      {codeForm}
       {mailbox ? (
         <p>
           {tRich('This site runs in local mode: <link>your email is here</link>.', {

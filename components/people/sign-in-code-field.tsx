@@ -4,7 +4,7 @@ import { t } from '#lib/translation/t'
 
 type Props = Pick<ComponentProps<typeof TextInput>, 'errors' | 'scope' | 'autoFocus'>
 
-/** The field for the code of a sign-in email. */
+/** The field for the code of a sign-in or RSVP email. */
 export function SignInCodeField(props: Props): ReactNode {
   return (
     <TextInput

@@ -11,7 +11,7 @@ export type Browser = { hash: string; cookie: string | null }
 const name = 'browser'
 const hashOf = (value: string) => createHash('sha256').update(value).digest('base64url')
 
-/** Reads the browser's cookie, or makes a new one. This ties form drafts and sign-in codes to their browser. */
+/** Reads the browser's cookie, or makes a new one. This ties form drafts and emailed codes to their browser. */
 export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }

@@ -31,15 +31,19 @@ export async function claimOf(user: User, event: { id: string }): Promise<Claim>
   return readClaim(await cookieHeaderOf(user), event.id)
 }
 
-/** Sends a GET request, or with a body a POST request. */
+/** Sends a GET request, or with a body a POST request: a plain form for `URLSearchParams`, or else JSON. */
 export async function request<Params>(
   user: User,
   route: Route<Params>,
   params: Params,
   body?: object,
 ): Promise<Response> {
-  const headers = { cookie: await cookieHeaderOf(user), 'content-type': 'application/json' }
-  const sent = new Request(env().siteUrl, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
+  const isForm = body instanceof URLSearchParams
+  const headers = { cookie: await cookieHeaderOf(user), ...(!isForm && { 'content-type': 'application/json' }) }
+  const sent = new Request(env().siteUrl, {
+    headers,
+    ...(body && { method: 'POST', body: isForm ? body : JSON.stringify(body) }),
+  })
   const context = { response: { headersSent: true } as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
   const response = await withRequestContext(context, () => route(sent, { params: Promise.resolve(params) }))
   if (response.status >= 500) throw new Error(`A route answered ${response.status}.`)

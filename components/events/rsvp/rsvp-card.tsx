@@ -29,6 +29,7 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { DeclinedNotice, InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
+import { type RsvpCodeView, RsvpSentNotice } from './rsvp-sent-notice.tsx'
 import { seatSavedText } from './seat-saved-text.ts'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
@@ -66,6 +67,7 @@ export type RsvpCardProps = {
   /** Which email was just sent: the guest's Confirm link, their RSVP link, or a Confirm link for someone else. */
   sent: 'request' | 'link' | 'other' | null
   sentTo: SentForm | null
+  code: RsvpCodeView | null
   /** Whether the member's last RSVP change was refused by the hourly rate limit. */
   later: boolean
   /** The URL of the local mailbox; null in production. */
@@ -102,6 +104,8 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { full, undo, upcoming, open, title } = rsvpCardState(props)
   // Guests without an account may need their RSVP link resent even after RSVPs have closed.
   const canResendLink = props.member === null && upcoming
+  // A form that was sent before the deadline can be confirmed after it.
+  const mayStillConfirm = canResendLink && Boolean(props.code)
   const isOnlyWayToCall = props.lacksCall === true && (full || !open || props.remembered !== null)
   return (
     <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
@@ -119,7 +123,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
             ? t('We’ve sent you your link.')
             : t('If you have an RSVP with this address, we’ve sent you its link.')}
         </CheckYourEmailNotice>
-      ) : open ? (
+      ) : open || mayStillConfirm ? (
         <RsvpCardBody {...props} full={full} undo={undo} />
       ) : (
         <RsvpsClosed event={event} board={props.board} over={past} />
@@ -144,17 +148,13 @@ function RsvpCardBody({
   draft,
   sent,
   sentTo,
+  code,
   later,
   mailbox,
   full,
   undo,
 }: RsvpCardProps & { full: boolean; undo: UndoView | null }): ReactNode {
-  if (sent && !member)
-    return (
-      <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.rsvpForm(event.slug)}>
-        {t('Open the link we sent you and confirm. Your RSVP isn’t final until you do.')}
-      </CheckYourEmailNotice>
-    )
+  if (sent && !member) return <RsvpSentNotice slug={event.slug} code={code} sentTo={sentTo} mailbox={mailbox} />
   if (remembered)
     return (
       <div className="grid gap-4">

@@ -100,6 +100,14 @@ export async function wasMailQueued<K extends MailKind>(
   return (await tx.outgoingMail.count({ where: { kind, recipient: to, payload: { equals: payload } } })) > 0
 }
 
+export async function wasMailSent<K extends MailKind>(
+  tx: Tx,
+  { kind, to, payload }: { kind: K; to: string; payload: MailPayloads[K] },
+): Promise<boolean> {
+  const where = { kind, recipient: to, payload: { equals: payload }, sentAt: { not: null } }
+  return (await tx.outgoingMail.count({ where })) > 0
+}
+
 /** Whether an email with this kind, recipient and payload was dropped, for exceeding its limit or being out of date. */
 export async function wasMailDropped<K extends MailKind>(
   tx: Tx,

@@ -12,6 +12,7 @@ import {
   signInRequestEndedError,
   signInTokenScope,
   signInTries,
+  wrongCodeError,
 } from '#domains/people/person/rules'
 import * as store from '#domains/people/person/store'
 import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
@@ -210,7 +211,8 @@ async function withRightCode<T>(
         return finish(tx, await store.setSignInReturnPath(tx, request.id, asked.returnTo), now)
 
     for (const { id } of open) await store.recordWrongCode(tx, id)
-    return wrongSignInCodeError(Math.max(0, ...open.map(({ tries }) => signInTries - tries - 1)))
+    const left = Math.max(0, ...open.map(({ tries }) => signInTries - tries - 1))
+    return left > 0 ? wrongCodeError(left) : signInRequestEndedError()
   })
 }
 
@@ -269,12 +271,6 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
     const sessionId = await store.createSession(tx, person.id, userAgent, await readDatabaseTime(tx))
     return ok({ sessionId, email: person.email, to: role === 'organizer' ? paths.organize() : paths.home() })
   })
-}
-
-function wrongSignInCodeError(left: number): ReturnType<typeof fail> {
-  if (left <= 0) return signInRequestEndedError()
-  const message = t('That’s not the right code. {left, plural, one {# try left.} other {# tries left.}}', { left })
-  return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 
 /** Starts a session and ends the sign-in request. */

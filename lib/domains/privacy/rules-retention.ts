@@ -49,7 +49,7 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'An RSVP you haven’t confirmed: the email address, name, and topic you typed, and which guest you are on the board',
+      'An RSVP you haven’t confirmed: the email address, name, and topic you typed, a code for the browser, and which guest you are on the board',
     ),
     why: tLater('so the link in your email works'),
     seconds: 7 * daySeconds,

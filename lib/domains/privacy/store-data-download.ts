@@ -43,8 +43,8 @@ export async function readRowsByEmail(tx: Tx, current: string, addresses: readon
   const byTime = { orderBy: { createdAt: 'asc' } } as const
   const requests = await tx.rsvpRequest.findMany({
     where: { email },
-    // Anyone can type an address, so the guest may be someone else.
-    omit: { id: true, eventId: true, guestId: true },
+    // Anyone can type an address, so the guest and the browser may be someone else's.
+    omit: { id: true, eventId: true, guestId: true, browser: true, wrongCodes: true },
     include: { event },
     ...byTime,
   })

@@ -14,7 +14,7 @@ export const cookies = perLanguage((): readonly KnownCookie[] => [
   {
     name: 'browser',
     purpose: t(
-      'A random number. It brings back what you typed when a form couldn’t be accepted, and sign-in codes work only with it.',
+      'A random number. It brings back what you typed when a form couldn’t be accepted, and the codes in our emails work only with it.',
     ),
     lasts: t('one year'),
   },

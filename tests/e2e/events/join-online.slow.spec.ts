@@ -2,7 +2,14 @@ import { createServer, type Server } from 'node:http'
 import { expect, type Page } from '@playwright/test'
 import { bottomBar, chooseInMenu, openMenu } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
-import { addNameAs, awaitConfirmLink, awaitSeatMail, confirmSeat, saveSeatButton } from '#tests/support/browser/guest'
+import {
+  addNameAs,
+  awaitConfirmCode,
+  awaitConfirmLink,
+  awaitSeatMail,
+  confirmSeat,
+  saveSeatButton,
+} from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
@@ -261,7 +268,11 @@ test.describe('on a phone, before the event', () => {
     await earlierTab.goto(`/events/${event.slug}/board`)
     await expect(bottomBar(earlierTab)).toContainText('You don’t have a seat yet')
 
-    await page.goto(await awaitConfirmLink(page.request, email))
+    const code = page.getByLabel('Code', { exact: true })
+    await expect(code).toBeInViewport({ ratio: 1 })
+    expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+    await code.pressSequentially(await awaitConfirmCode(page.request, email))
+    await page.waitForURL(/\/rsvp\//)
     for (const choice of ['Change details', 'Show my name on the event’s page']) {
       const isOnTop = await page.getByText(choice).evaluate((element) => {
         const { x, y, width, height } = element.getBoundingClientRect()
@@ -276,6 +287,8 @@ test.describe('on a phone, before the event', () => {
     await expect(page.locator('.topic')).toContainText('Your topic')
     await expect(bar).not.toContainText('seat')
     await expect(bottomBar(earlierTab)).not.toContainText('seat')
+    const onBoard = 'SELECT email FROM "Participant" LEFT JOIN "Person" p ON p.id = "personId" WHERE "boardId" = $1'
+    expect(await rowsOf(await siteDatabase(), onBoard, [event.id])).toEqual([{ email }])
   })
 
   test('a voter who confirms in another browser finds their vote there', async ({ page, context }) => {

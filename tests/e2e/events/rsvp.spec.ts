@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import ICAL from 'ical.js'
 import { test } from '#tests/e2e/support/browser'
 import {
+  awaitConfirmCode,
   awaitConfirmLink,
   awaitConfirmMail,
   awaitSeatMail,
@@ -33,6 +34,22 @@ for (const scripts of [true, false]) {
       const first = await awaitConfirmMail(request, email)
       expect(first.attachments).toEqual([])
       expect(first.text).not.toContain('Grace')
+
+      expect((await page.reload())?.headers()['cache-control']).toContain('no-store')
+      expect(await (await request.get(page.url())).text(), 'in another browser').not.toContain('one-time-code')
+      expect(await (await page.request.get(`/events/${event.slug}`)).text()).not.toContain('one-time-code')
+
+      const code = await awaitConfirmCode(request, email)
+      const enter = async (digits: string) => {
+        await page.getByLabel('Code', { exact: true }).fill(digits)
+        if (!scripts) await page.getByRole('button', { name: 'Continue' }).click()
+      }
+      await enter(code === '000000' ? '000001' : '000000')
+      await expect(page.getByText('That’s not the right code. 4 tries left.')).toBeInViewport()
+      if (scripts) await expect(page.getByLabel('Code', { exact: true })).toBeFocused()
+      await enter(code)
+      await expect(page).toHaveURL(decodeURI(linkTo(first, '/rsvp/')))
+
       await page.goto('/local/mail')
       await page.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click()
       await page.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()

@@ -62,7 +62,7 @@ export function tokenIn(
   return decodeURIComponent(found)
 }
 
-/** The six-digit code of a sign-in mail. */
+/** The six-digit code of a sign-in or RSVP mail. */
 export function codeIn(mail: Message | undefined): string {
   const found = /^ {4}(\d{6})$/m.exec(mail?.text ?? '')?.[1]
   if (!found) throw new Error('The mail has no code.')

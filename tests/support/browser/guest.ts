@@ -21,6 +21,10 @@ export const awaitConfirmMail = (request: APIRequestContext, email: string): Pro
 export const awaitConfirmLink = async (request: APIRequestContext, email: string): Promise<string> =>
   linkTo(await awaitConfirmMail(request, email), '/rsvp/')
 
+/** Waits for that email, and returns its code. */
+export const awaitConfirmCode = async (request: APIRequestContext, email: string): Promise<string> =>
+  /^ {4}(\d{6})$/m.exec((await awaitConfirmMail(request, email)).text)?.[1] ?? ''
+
 /** Confirms on the page of an RSVP link. */
 export const confirmSeat = (page: Page): Promise<void> => page.getByRole('button', { name: guestWords.confirm }).click()
 

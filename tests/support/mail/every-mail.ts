@@ -148,7 +148,13 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   'rsvp-request': async ({ site, world }) => {
     const requestId = randomUUID()
     const email = emailOf(requestId)
-    await insert(site, 'RsvpRequest', { id: requestId, eventId: world.event.id, email, name: 'A role' })
+    await insert(site, 'RsvpRequest', {
+      id: requestId,
+      eventId: world.event.id,
+      email,
+      name: 'A role',
+      browser: 'none',
+    })
     return [{ to: email, payload: { requestId } }]
   },
   'rsvp-link': async (scene) => {

@@ -257,6 +257,11 @@ export const routeRows: Readonly<Record<string, Row>> = {
     at: ({ event }) => `/api/events/${event.slug}/rsvps`,
     send: ({ unknown }) => ({ name: 'Somebody', email: `${unknown}@example.org` }),
   },
+  'POST api/events/[slug]/rsvps/code/route.ts': {
+    cells: 'code-ended',
+    at: ({ event }) => `/api/events/${event.slug}/rsvps/code`,
+    send: () => ({ code: '123456' }),
+  },
   'POST api/events/[slug]/rsvps/link/route.ts': {
     cells: '202',
     at: ({ event }) => `/api/events/${event.slug}/rsvps/link`,

@@ -37,6 +37,7 @@ const rest = {
   draft: null,
   againDraft: null,
   sent: null,
+  code: null,
   later: false,
   mailbox: null,
 }

@@ -111,3 +111,14 @@ it('shows a member which address gets the details, before and after their RSVP',
   for (const change of [{}, { event: going }])
     expect(shown(change)).toMatch(/details to <bdi>ana@example.org<\/bdi>.*href="\/settings#address"/)
 })
+
+it('asks for the code while it works, also after the deadline, and otherwise for the link', () => {
+  const sent = (change: Partial<RsvpCardProps>) => shown({ member: null, sent: 'request', ...change })
+  const late = { ...event, rsvpsClosed: true } as unknown as RsvpCardProps['event']
+  expect(sent({ code: { state: 'open' }, event: late })).toMatch(/Already confirmed\?.*one-time-code/s)
+
+  for (const code of [null, { state: 'ended' } as const]) {
+    expect(sent({ code })).toMatch(/Open the link.*Already confirmed\?/s)
+    expect(sent({ code })).not.toContain('one-time-code')
+  }
+})

@@ -10,7 +10,7 @@ import { servedDocument } from '#tests/unit/http/served-document'
 const notAllowed = ['sign-in-first', 'organizers-only', 'not-your-notes', 'not-joined', 'inbound-off']
 
 /** The table sends wrong tokens and codes, and gets these. */
-const wrongToken = ['bad-link', 'sign-in-ended', 'address-change-ended']
+const wrongToken = ['bad-link', 'sign-in-ended', 'code-ended', 'address-change-ended']
 
 const from = (role: (typeof roles)[number]) => roles.slice(roles.indexOf(role))
 

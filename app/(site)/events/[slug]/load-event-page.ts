@@ -1,8 +1,10 @@
+import type { RsvpCodeView } from '#components/events/rsvp/rsvp-sent-notice.tsx'
 import { getTopicsAndGuests } from '#domains/board/queries-topics-and-guests'
 import { getMyMeetingLinkPath } from '#domains/events/meeting-links/meeting-links'
 import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#domains/events/pages/queries'
 import { getVenuePhoto } from '#domains/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#domains/events/roles/queries'
+import { getRsvpCodeState } from '#domains/events/rsvp/code'
 import { getOwnDecline } from '#domains/events/rsvp/invitation'
 import { getCallAlternative, getJoinOption } from '#domains/events/rsvp/join-option'
 import { getOwnNameChoice } from '#domains/events/rsvp/name-choice'
@@ -21,7 +23,7 @@ import { resolveLinks } from '#domains/resources/mentions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
+import { currentBrowserHash, currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { inParallel } from '#lib/in-parallel'
 import { paths } from '#lib/paths'
 
@@ -57,6 +59,7 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     nameChoice: over || isActiveRsvp(event.mine?.state) ? null : getOwnNameChoice(actor, event.id),
     rsvpDraft: currentFormDraft('rsvp', query.draft),
     resendDraft: currentFormDraft('rsvp-again', query.draft),
+    code: query.sent === '1' ? loadCode(event.id, query.draft) : null,
     rsvpLink: getMyRsvpLink(actor, event),
     access: loadAccess(actor, event),
     directions: over ? '' : getDirections(eventForViewer),
@@ -101,6 +104,13 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     mailbox,
     summary,
   }
+}
+
+async function loadCode(eventId: string, draftId: QueryValue): Promise<RsvpCodeView | null> {
+  const state = await getRsvpCodeState(eventId, await currentBrowserHash())
+  const draft = await currentFormDraft('rsvp-code', draftId)
+
+  return state && { state, errors: draft?.failure.fields?.code }
 }
 
 async function loadDraftPreview(actor: Actor, event: EventPageView): Promise<ManagedEvent | null> {

@@ -24,6 +24,7 @@ import { env } from '#lib/env'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { boardPageFiles } from '#lib/http/page-files'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cancelSeat, publishDraft, saveSeat, undoCancel } from './actions.ts'
@@ -53,6 +54,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { slug } = await params
   const query = await searchParams
+  if (query.sent === '1') setTokenPagePrivacyHeaders()
 
   const found = await readEvent(slug)
   if (!found) return notFoundPage(t('We can’t find that event. It may have moved or been removed.'))

@@ -62,6 +62,7 @@ function rsvpCardOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardPr
     lacksCall: join?.kind === 'get-link' || join?.kind === 'email-link',
     sent: sentEmailOf(query),
     sentTo: page.sentTo,
+    code: page.code,
     later: query.said === 'later',
     mailbox: page.mailbox,
   }

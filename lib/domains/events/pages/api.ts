@@ -22,6 +22,7 @@ import {
   seriesStatusBody,
 } from '#domains/events/series/schema'
 import { seriesActivities } from '#domains/events/series/view'
+import { emailedCode } from '#domains/people/person/schema'
 import { operation } from '#lib/http/handler/api-operation'
 import { linkToken } from '#lib/text/schemas'
 import { slugParams } from '#lib/text/slugs'
@@ -71,6 +72,21 @@ export const askForSeat = operation({
   },
 })
 
+export const openLinkByCode = operation({
+  method: 'POST',
+  path: '/api/events/{slug}/rsvps/code',
+  tag: 'events',
+  access: 'link-holders',
+  summary:
+    'Exchanges the six-digit code in an email for the token of its link, in the browser that sent the RSVP form. Confirms nothing. An RSVP that was requested with JSON has no code.',
+  form: true,
+  params: slugParams,
+  body: z.object({ code: emailedCode.describe('The six-digit code from the email. Spaces are ignored.') }),
+  examples: [{ code: '123456' }],
+  answers: { 200: z.strictObject({ token: z.string() }) },
+  refusals: { 404: ['no-such-event'], 409: ['code-ended'], 422: ['wrong-code'] },
+})
+
 export const askForLink = operation({
   method: 'POST',
   path: '/api/events/{slug}/rsvps/link',
@@ -106,7 +122,7 @@ export const actByLink = operation({
   tag: 'events',
   access: 'link-holders',
   summary:
-    'Confirms, changes, keeps, cancels or restores an RSVP, accepts an offered seat, or changes how many people come along, their answers, or whether they join in person or online, with the token from an email’s link. Also carries over (`bring`) or drops (`let-go`) the person’s topics from earlier events. `confirm` renames no one: `change` does. If the address already has an RSVP, `confirm` adds no seat, except with `asPlusOne`. `answer1` answers the question whose text is in `question1`, or else the event’s first question.',
+    'Confirms, changes, keeps, cancels or restores an RSVP, accepts an offered seat, or changes how many people come along, their answers, or whether they join in person or online, with the token from an email’s link. Also carries over (`bring`) or drops (`let-go`) the person’s topics from earlier events. `confirm` renames no one: `change` does. If the address already has an RSVP, `confirm` adds no seat, except with `asPlusOne` or `replacePlusOnes`. `answer1` answers the question whose text is in `question1`, or else the event’s first question.',
   form: true,
   params: z.object({ token: linkToken }),
   body: rsvpActionBody,

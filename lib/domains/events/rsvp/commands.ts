@@ -44,6 +44,7 @@ import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactio
 import { newId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { browserKeyOf } from './code.ts'
 import { type NameChoiceInput, saveNameChoice } from './name-choice.ts'
 import { cancelRsvpRow, createRsvpRequest, findRsvpLink, queuedAtForFrontOfWaitlist, type RsvpLink } from './store.ts'
 
@@ -91,17 +92,23 @@ export async function checkRsvpRequest(
 /**
  * Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account.
  * @param guestOnBoard - finds the sender's guest on the event's board
+ * @param browserHash - if given, the email also has a code that works in this browser
  */
 export async function requestRsvp(
   slug: string,
   input: RsvpRequestInput,
   guestOnBoard: (eventId: string) => string | null = () => null,
+  browserHash: string | null = null,
 ): Promise<Result<null>> {
   const request = await checkRsvpRequest(slug, input)
   if (!request.ok) return request
 
   return transaction(async (tx) => {
-    const requestId = await createRsvpRequest(tx, { ...request.value, guestId: guestOnBoard(request.value.eventId) })
+    const requestId = await createRsvpRequest(tx, {
+      ...request.value,
+      guestId: guestOnBoard(request.value.eventId),
+      browser: browserHash && browserKeyOf(browserHash),
+    })
     await enqueueMail(tx, { kind: 'rsvp-request', to: input.email, payload: { requestId }, limit: 'request' })
 
     return ok(null)

@@ -26,12 +26,13 @@ import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import type { SeatMode } from '#domains/events/schema'
 import { seatsOpenedUpText, unansweredOfferText } from '#domains/events/seats-and-waitlist/view'
 import * as store from '#domains/events/store'
-import type { MailTemplates } from '#domains/mail/payload-and-template-types'
+import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { getSite, type SiteView } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import { formatDeadline } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
+import { readCodeForMail } from './code.ts'
 import { waitlistedMail } from './mail-waitlisted.ts'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
 import { findRsvpRequestForMail } from './store.ts'
@@ -75,31 +76,11 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const guest = { event, person: { name: '', email: to } }
     return { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(guest, sequence, site.name) } }
   },
-  // Asks a guest to confirm their RSVP. It omits the name and topic, which a stranger may have typed.
-  'rsvp-request': async ({ requestId }, to) => {
-    const request = await findRsvpRequestForMail(requestId)
-    if (!request || !isPublishedAndUpcoming(request.event, new Date())) return null
-
-    const { event } = request
-    const site = await getSite()
-    const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
-
-    return renderMail(
-      eventMailSubjectOf(t('Confirm your RSVP'), event),
-      site,
-      [
-        { text: t('We got an RSVP for this event with your email address. Confirm it to finish.') },
-        await eventCard(event, site, false),
-        { link: { label: t('Review and confirm'), url } },
-        { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
-      ],
-      t('You got this email because someone RSVP’d with your email address.'),
-    )
-  },
+  'rsvp-request': ({ requestId }, to) => confirmRequestMail(requestId, to, { withCode: true }),
   'rsvp-link': async ({ eventId, declined }, to) => {
     const found = await findRsvpOrRequest(eventId, to)
     if (!found) return null
-    if (!('rsvpId' in found)) return eventMails['rsvp-request'](found, to)
+    if (!('rsvpId' in found)) return confirmRequestMail(found.requestId, to, { withCode: false })
 
     return declined ? confirmDeclineMail(found.rsvpId, to) : rsvpLinkMail(found.rsvpId, to)
   },
@@ -157,6 +138,36 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const mail = renderMail(eventMailSubjectOf(subject, event), site, blocks, rsvpFooterReason(rsvp))
     return withCalendarCancellation(mail, rsvp, sequence, site.name)
   },
+}
+
+/** Asks a guest to confirm their RSVP. It omits the name and topic, which a stranger may have typed. */
+async function confirmRequestMail(
+  requestId: string,
+  to: string,
+  { withCode }: { withCode: boolean },
+): Promise<RenderedMail | null> {
+  const request = await findRsvpRequestForMail(requestId)
+  if (!request || !isPublishedAndUpcoming(request.event, new Date())) return null
+
+  const { event } = request
+  const site = await getSite()
+  const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
+  const code = withCode ? await readCodeForMail(db(), request) : null
+
+  return renderMail(
+    eventMailSubjectOf(t('Confirm your RSVP'), event),
+    site,
+    [
+      { text: t('We got an RSVP for this event with your email address. Confirm it to finish.') },
+      ...(code
+        ? [{ code }, { text: t('Enter this code where you RSVP’d, within 10 minutes. Or use the link below.') }]
+        : []),
+      await eventCard(event, site, false),
+      { link: { label: t('Review and confirm'), url } },
+      { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
+    ],
+    t('You got this email because someone RSVP’d with your email address.'),
+  )
 }
 
 function organizerCancellationText(isDeclined: boolean): string {

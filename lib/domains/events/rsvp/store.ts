@@ -49,6 +49,7 @@ export async function createRsvpRequest(
   request: Pick<RsvpRequest, 'eventId' | 'email' | 'name' | 'topic' | 'mode' | 'plusOnes' | 'subscribe'> & {
     answers?: Answer[]
     guestId?: string | null
+    browser?: string | null
   },
 ): Promise<string> {
   const id = newId()

@@ -2,7 +2,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-/** How many minutes a sign-in email is valid, and how many wrong codes end a sign-in request. */
+/** How many minutes a sign-in email is valid, and how many wrong codes end a sign-in request. Also for an RSVP's code. */
 export const signInMinutes = 10
 export const signInTries = 5
 
@@ -18,6 +18,11 @@ export function noSuchPerson(): ReturnType<typeof fail> {
 
 export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
   return request.endedAt === null && now < request.expiresAt && request.tries < signInTries
+}
+
+export function wrongCodeError(left: number): ReturnType<typeof fail> {
+  const message = t('That’s not the right code. {left, plural, one {# try left.} other {# tries left.}}', { left })
+  return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 
 export function signInRequestEndedError(): { ok: false; failure: { kind: 'conflict'; code: string; message: string } } {

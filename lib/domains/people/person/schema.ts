@@ -31,13 +31,14 @@ const requireName = z
   .catch(undefined)
   .describe('If true, an account without a name also gets `name-needed`. HTML forms always require a name.')
 
+export const emailedCode = z
+  .string({ error: tLater('The code is missing.') })
+  .transform((text) => withAsciiSigns(text).replace(/\s/g, ''))
+  .pipe(z.string().regex(/^\d{6}$/, { error: tLater('The code has 6 digits.') }))
+
 export const signInCodeBody = z.object({
   request: id.describe('The id that was returned when the sign-in email was requested.'),
-  code: z
-    .string({ error: tLater('The code is missing.') })
-    .transform((text) => withAsciiSigns(text).replace(/\s/g, ''))
-    .pipe(z.string().regex(/^\d{6}$/, { error: tLater('The code has 6 digits.') }))
-    .describe('The six-digit code from the sign-in email. Spaces are ignored.'),
+  code: emailedCode.describe('The six-digit code from the sign-in email. Spaces are ignored.'),
   name: newPersonName,
   requireName,
 })

@@ -4,6 +4,7 @@ import { askForSeat } from '#domains/events/pages/api'
 import { checkRsvpRequest, requestRsvp } from '#domains/events/rsvp/commands'
 import { checkFormAddress } from '#domains/people/person/membership'
 import { handleForm } from '#lib/http/handler/handle-form'
+import { bodyKind } from '#lib/http/handler/read-request-body'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
@@ -21,7 +22,7 @@ export const POST = handleForm(
     keepsDraftOnSuccess: true,
     back: ({ slug }) => paths.event(slug),
   },
-  async ({ actor, params, body, address, request }) => {
+  async ({ actor, params, body, address, browser, request }) => {
     const allowed = await checkFormAddress(actor, body.email)
     if (!allowed.ok) return allowed
 
@@ -30,7 +31,8 @@ export const POST = handleForm(
 
     // A member sends this form for someone else, who didn't vote in this browser.
     const cookies = actor.kind === 'member' ? null : request.headers.get('cookie')
-    const done = await requestRsvp(params.slug, body, (eventId) => guestIdFromCookie(cookies, eventId))
+    const codeBrowser = actor.kind !== 'member' && bodyKind(request) === 'form' ? browser.hash : null
+    const done = await requestRsvp(params.slug, body, (eventId) => guestIdFromCookie(cookies, eventId), codeBrowser)
     if (!done.ok) return done
 
     // Members use this form only to RSVP for someone else, so they get a differently worded confirmation.

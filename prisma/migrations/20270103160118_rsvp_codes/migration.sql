@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "RsvpRequest" ADD COLUMN     "browser" TEXT,
+ADD COLUMN     "wrongCodes" INTEGER NOT NULL DEFAULT 0;
