@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import type { EventStatus } from '#domains/events/rules-status'
 import { boardNotesSuffix, paths, proposeFragment } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -17,6 +18,10 @@ type BoardAction = 'propose' | 'join' | 'vote' | 'see' | 'read'
 const suffixes: Partial<Record<BoardAction, string>> = { propose: proposeFragment, read: boardNotesSuffix }
 
 /** Whether the board stands in for notes that aren't published. `listMeetingRows` asks the same in SQL. */
+export function hasNotesOnBoard(event: { hasNotes: boolean; status: EventStatus }, board: BoardState): boolean {
+  return !event.hasNotes && event.status !== 'cancelled' && isClosedWithTopics(board)
+}
+
 export function isClosedWithTopics(board: BoardState): boolean {
   return board?.stage === 'closed' && board.topics.length > 0
 }
@@ -55,9 +60,11 @@ type Props = {
 export function BoardLink({ slug, board, variant, wide = false, path }: Props): ReactNode {
   // Browsers keep the fragment when a seat's path redirects to the board.
   const suffix = suffixes[mainActionOf(board)] ?? ''
+  // Only a full page load scrolls to the closed board's notes.
+  const isPlain = path !== undefined || suffix === boardNotesSuffix
 
   return (
-    <ButtonLink href={(path ?? paths.board(slug)) + suffix} plain={path !== undefined} variant={variant} wide={wide}>
+    <ButtonLink href={(path ?? paths.board(slug)) + suffix} plain={isPlain} variant={variant} wide={wide}>
       {boardLinkLabel(board)}
     </ButtonLink>
   )

@@ -124,10 +124,10 @@ function InsteadOfNotes({ meeting }: { meeting: ListedMeeting }): ReactNode {
   return meeting.hasNotesOnBoard ? <BoardNotesLink slug={meeting.slug} /> : missingNotesText(meeting, new Date())
 }
 
-/** It lies above the title's link, which covers the whole card or row. */
+/** `relative` keeps it clickable over the title's link, which covers the whole card or row. */
 function BoardNotesLink({ slug }: { slug: string }): ReactNode {
   return (
-    <a href={paths.boardNotes(slug)} className="text-link relative inline-block py-1">
+    <a href={paths.boardNotes(slug)} className="text-link relative py-1">
       {t('Topics and notes on the board')}
     </a>
   )

@@ -22,6 +22,7 @@ const needSecret = new Set([
   ...['answerSubscription', 'unsubscribeAtOnce', 'showUnsubscribe', 'receiveInbound', 'giveFeedback', 'joinMeeting'],
   ...['startProviderSignIn', 'finishProviderSignIn', 'addWalkIn', 'receiveInboundMime', 'answerInvitation'],
   'confirmNotesLink',
+  'openLinkByCode',
   'chooseFutureEvents',
   'undoSeries',
   'rejoinSeries',

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type BoardState, isClosedWithTopics } from '#components/events/board-link.tsx'
+import { type BoardState, hasNotesOnBoard } from '#components/events/board-link.tsx'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { EmailLimitNote } from '#components/people/email-limit-note.tsx'
@@ -104,7 +104,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { full, undo, upcoming, open, title } = rsvpCardState(props)
   // Guests without an account may need their RSVP link resent even after RSVPs have closed.
   const canResendLink = props.member === null && upcoming
-  // A form that was sent before the deadline can be confirmed after it.
+  // The code of a form that was sent before the deadline works after it.
   const mayStillConfirm = canResendLink && Boolean(props.code)
   const isOnlyWayToCall = props.lacksCall === true && (full || !open || props.remembered !== null)
   return (
@@ -355,7 +355,7 @@ function RsvpsClosed({ event, board, over }: { event: EventPageView; board: Boar
     )
   return (
     <div className="grid justify-items-start gap-4">
-      {event.hasNotes || isClosedWithTopics(board) ? null : <p>{missingNotesText(event, new Date())}</p>}
+      {event.hasNotes || hasNotesOnBoard(event, board) ? null : <p>{missingNotesText(event, new Date())}</p>}
       <UpcomingEventsLink />
     </div>
   )

@@ -52,7 +52,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
       <div className="grid items-center gap-x-6 gap-y-3 @md:grid-cols-[auto_1fr]">
         <SubmitButton>{rsvpButtonLabel(event)}</SubmitButton>
         <p className="text-muted text-fine">
-          {t('No password. We’ll email you a link to confirm.')}
+          {t('No password. We’ll email you a code and a link.')}
           {event.approves ? ` ${t('An organizer approves each RSVP.')}` : null}
         </p>
       </div>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { BoardLink, type BoardState, isClosedWithTopics } from '#components/events/board-link.tsx'
+import { BoardLink, type BoardState, hasNotesOnBoard } from '#components/events/board-link.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -114,7 +114,7 @@ function EventIsOver(props: RsvpLinkCardProps): ReactNode {
 
 function LinkAfterEvent({ link: { event, boardPath }, board }: RsvpLinkCardProps): ReactNode {
   if (event.hasNotes) return <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink>
-  if (isClosedWithTopics(board)) return <BoardLink slug={event.slug} board={board} path={boardPath} />
+  if (hasNotesOnBoard(event, board)) return <BoardLink slug={event.slug} board={board} path={boardPath} />
 
   return <ButtonLink href={paths.event(event.slug)}>{t('Event details')}</ButtonLink>
 }

@@ -78,6 +78,7 @@ async function saveSeat() {
   await form.getByLabel('Your name').fill('Vera')
   await form.getByLabel('Email', { exact: true }).fill(email)
   await form.getByLabel('What should we talk about?').fill(clocks)
+  await expect(form).toContainText('Anyone on the web can read it.')
   await press(form, fromTour('Save my seat'))
   await expectToRead(visitor, 'Check your email')
 }
@@ -162,6 +163,10 @@ async function closeBoard() {
 }
 
 async function publishNotes() {
+  await visitor.goto(organizer.url().replace(/\/board$/, ''))
+  await press(visitor, 'Topics and notes on the board')
+  await expect(visitor.locator('#all-topics[open]')).toBeInViewport()
+
   const notesPath = new URL(organizer.url()).pathname.replace(/^\/events(.*)\/board$/, '/notes$1')
   await press(organizer, fromTour('Edit notes'))
   await press(organizer, fromTour('Save and publish'))

@@ -22,8 +22,11 @@ export const awaitConfirmLink = async (request: APIRequestContext, email: string
   linkTo(await awaitConfirmMail(request, email), '/rsvp/')
 
 /** Waits for that email, and returns its code. */
-export const awaitConfirmCode = async (request: APIRequestContext, email: string): Promise<string> =>
-  /^ {4}(\d{6})$/m.exec((await awaitConfirmMail(request, email)).text)?.[1] ?? ''
+export async function awaitConfirmCode(request: APIRequestContext, email: string): Promise<string> {
+  const code = /^ {4}(\d{6})$/m.exec((await awaitConfirmMail(request, email)).text)?.[1]
+  if (!code) throw new Error(`The email to ${email} has no code.`)
+  return code
+}
 
 /** Confirms on the page of an RSVP link. */
 export const confirmSeat = (page: Page): Promise<void> => page.getByRole('button', { name: guestWords.confirm }).click()

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { brokenLinkPage } from '#app/guard'
 import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
-import { BoardLink, isClosedWithTopics } from '#components/events/board-link.tsx'
+import { BoardLink, hasNotesOnBoard } from '#components/events/board-link.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { JoinOnlineMeetingCard } from '#components/events/join-online-meeting-card.tsx'
 import { RefreshAtStartAndEnd } from '#components/events/refresh-at-start-and-end.tsx'
@@ -36,7 +36,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   const isOutsider = await getIsOutsider(actor)
 
   const board = await getPublicTopicsOfEvent(actor, event.id)
-  const hasNotesOnBoard = !event.hasNotes && isClosedWithTopics(board)
+  const offersNotes = hasNotesOnBoard(event, board)
   const offersBoard = barrier === null || barrier === 'early' || barrier === 'no-address'
 
   return (
@@ -62,10 +62,10 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         >
           <AlertsOffer />
         </JoinOnlineMeetingCard>
-        {hasNotesOnBoard ? (
+        {offersNotes ? (
           <BoardLink slug={event.slug} board={board} path={paths.seat(token)} variant="secondary" wide />
         ) : null}
-        {offersBoard && !hasNotesOnBoard ? (
+        {offersBoard && !offersNotes ? (
           <ButtonLink href={paths.seat(token)} variant="secondary" plain wide>
             {barrier === null ? t('Open the board') : t('See the topics')}
           </ButtonLink>

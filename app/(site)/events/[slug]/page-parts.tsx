@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
-import { BoardLink, isClosedWithTopics } from '#components/events/board-link.tsx'
+import { BoardLink, hasNotesOnBoard } from '#components/events/board-link.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -105,7 +105,7 @@ export function NotesButton({ page: { event } }: PageProp): ReactNode {
 
 /** After the event, the closed board has what was written, also before any notes are published. */
 export function ClosedBoardButton({ page: { event, over, gathering } }: PageProp): ReactNode {
-  if (!over || !isClosedWithTopics(gathering.board)) return null
+  if (!over || !hasNotesOnBoard(event, gathering.board)) return null
 
   return (
     <p>

@@ -54,6 +54,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { slug } = await params
   const query = await searchParams
+  // The field for the code is this browser's alone, so no cache may keep the page.
   if (query.sent === '1') setTokenPagePrivacyHeaders()
 
   const found = await readEvent(slug)

@@ -1,4 +1,4 @@
-import { type Board, type Id, isRemovedByModerator, type Participant } from '#domains/board/model/state'
+import { type Board, type Id, isAuthorShown, isRemovedByModerator, type Participant } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
 import type { ViewKind } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
@@ -18,16 +18,41 @@ type People = {
 const cache = new WeakMap<Board['participants'], Partial<Record<string, People>>>()
 
 /** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
-export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
+export function viewPeople(board: Board, kind: ViewKind, seated: boolean): People {
+  const { participants, settings } = board
+  const omitted = settings.chathamHouse ? [] : findUnnamedEarlyAuthors(board)
+
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
-  const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()}`
+  const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()} ${omitted}`
   views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : buildParticipantViews)(
-    [...participants.values()],
+    [...participants.values()].filter(({ id }) => !omitted.includes(id)),
     kind,
     seated,
   )
   return views[key]
+}
+
+/**
+ * Those who joined before the meeting only by writing a topic, and whose name nothing on the board shows. Among the few
+ * people there, listing them would reveal who wrote an anonymous topic.
+ */
+function findUnnamedEarlyAuthors(board: Board): Id[] {
+  if (board.stage !== 'before') return []
+
+  const unlisted = [...board.participants.values()].filter(
+    ({ id, listed, attended, moderates, removedAt }) =>
+      !listed && !attended && !moderates && removedAt === null && !board.ballots.has(id),
+  )
+  if (unlisted.length === 0) return []
+
+  const topics = [...board.topics.values()]
+  const named = new Set([
+    ...topics.filter((topic) => isAuthorShown(board, topic)).map(({ authorId }) => authorId),
+    ...topics.map(({ introducerId }) => introducerId),
+    ...[...board.lines.values()].flatMap(({ authorId, ownerId }) => [authorId, ownerId]),
+  ])
+  return unlisted.map(({ id }) => id).filter((id) => !named.has(id))
 }
 
 /**

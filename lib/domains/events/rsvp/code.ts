@@ -47,7 +47,7 @@ export async function exchangeRsvpCode(slug: string, typed: string, browserHash:
     const open = await listOpenCodes(tx, event.id, browser)
 
     for (const { id, email } of open) {
-      // Otherwise, requests beyond the hourly limit of emails would allow more guesses.
+      // Only a sent email counts, or requests beyond the hourly limit of emails would allow more guesses.
       const isRight =
         isSignInCodeFor(id, typed) &&
         (await wasMailSent(tx, { kind: 'rsvp-request', to: email, payload: { requestId: id } }))

@@ -160,7 +160,14 @@ async function confirmRequestMail(
     [
       { text: t('We got an RSVP for this event with your email address. Confirm it to finish.') },
       ...(code
-        ? [{ code }, { text: t('Enter this code where you RSVP’d, within 10 minutes. Or use the link below.') }]
+        ? [
+            { code },
+            {
+              text: t(
+                'Enter this code where you RSVP’d, or use the link below. The code works for 10 minutes after your RSVP.',
+              ),
+            },
+          ]
         : []),
       await eventCard(event, site, false),
       { link: { label: t('Review and confirm'), url } },

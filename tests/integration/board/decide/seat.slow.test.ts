@@ -84,15 +84,21 @@ describe('one seat', () => {
     expect(await names()).toEqual(['Ana', 'Mo'])
   })
 
-  it('is neither listed nor counted for typing before the meeting, in any browser', async () => {
-    const { id, ana, laptop, joinToken, names } = await aMeeting({ chathamHouse: true }, day)
-    for (const browser of [laptop, aBrowser(id)])
-      expect(await browser.join({ joinToken, keepName: true, watching: true })).toBe('accepted')
+  it.each([true, false])(
+    'is neither listed nor counted for typing early (Chatham House Rule: %s)',
+    async (chathamHouse) => {
+      const { id, ana, laptop, joinToken, names } = await aMeeting({ chathamHouse }, day)
+      for (const browser of [laptop, aBrowser(id)])
+        expect(await browser.join({ joinToken, keepName: true, watching: true })).toBe('accepted')
 
-    expect(await laptop.send({ type: 'propose', title: 'Cups', details: '', anonymous: true })).toBe('accepted')
-    expect(await names()).toEqual(['Mo'])
-    expect(await db().participant.findMany({ where: { personId: ana.id } })).toMatchObject([{ attended: false }])
-  })
+      expect(await laptop.send({ type: 'propose', title: 'Cups', details: '', anonymous: true })).toBe('accepted')
+      expect(await names()).toEqual(['Mo'])
+      expect(await db().participant.findMany({ where: { personId: ana.id } })).toMatchObject([{ attended: false }])
+
+      await laptop.send({ type: 'propose', title: 'Mugs', details: '' })
+      expect(await names()).toEqual(chathamHouse ? ['Mo'] : ['Ana', 'Mo'])
+    },
+  )
 
   it('leads to the board’s notes with its cookie', async () => {
     const { joinToken: token } = await aMeeting()
