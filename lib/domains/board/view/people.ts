@@ -1,4 +1,11 @@
-import { type Board, type Id, isAuthorShown, isRemovedByModerator, type Participant } from '#domains/board/model/state'
+import {
+  type Board,
+  type Id,
+  isAuthorShown,
+  isRemovedByModerator,
+  type Participant,
+  type Topic,
+} from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
 import type { ViewKind } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
@@ -20,7 +27,7 @@ const cache = new WeakMap<Board['participants'], Partial<Record<string, People>>
 /** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
 export function viewPeople(board: Board, kind: ViewKind, seated: boolean): People {
   const { participants, settings } = board
-  const omitted = settings.chathamHouse ? [] : findUnnamedEarlyAuthors(board)
+  const omitted = settings.chathamHouse ? [] : findUnnamedEarlyAuthors(board, kind)
 
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
@@ -37,7 +44,7 @@ export function viewPeople(board: Board, kind: ViewKind, seated: boolean): Peopl
  * Those who joined before the meeting only by writing a topic, and whose name nothing on the board shows. Among the few
  * people there, listing them would reveal who wrote an anonymous topic.
  */
-function findUnnamedEarlyAuthors(board: Board): Id[] {
+function findUnnamedEarlyAuthors(board: Board, kind: ViewKind): Id[] {
   if (board.stage !== 'before') return []
 
   const unlisted = [...board.participants.values()].filter(
@@ -47,8 +54,9 @@ function findUnnamedEarlyAuthors(board: Board): Id[] {
   if (unlisted.length === 0) return []
 
   const topics = [...board.topics.values()]
+  const showsAuthor = (topic: Topic) => (kind === 'moderator' ? !topic.anonymous : isAuthorShown(board, topic))
   const named = new Set([
-    ...topics.filter((topic) => isAuthorShown(board, topic)).map(({ authorId }) => authorId),
+    ...topics.filter(showsAuthor).map(({ authorId }) => authorId),
     ...topics.map(({ introducerId }) => introducerId),
     ...[...board.lines.values()].flatMap(({ authorId, ownerId }) => [authorId, ownerId]),
   ])

@@ -100,6 +100,15 @@ describe('one seat', () => {
     },
   )
 
+  it('is listed for moderators once they see its name on a topic', async () => {
+    const { laptop, joinToken, names } = await aMeeting({ authorsHidden: true }, day)
+    await laptop.join({ joinToken, keepName: true, watching: true })
+    await laptop.send({ type: 'propose', title: 'Mugs', details: '' })
+
+    expect(await names()).toEqual(['Ana', 'Mo'])
+    expect((await laptop.see()).people).toMatchObject([{ name: 'Mo' }])
+  })
+
   it('leads to the board’s notes with its cookie', async () => {
     const { joinToken: token } = await aMeeting()
     const request = new Request(`http://127.0.0.1:3000/seat/${token}?all=1`)
