@@ -74,7 +74,7 @@ export type Consequences = {
   becomesOpen: boolean
   /** Reminders that were already sent, and will be sent again before the new date. */
   reminders: Reminder[]
-  /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
+  /** Scheduled messages that become drafts, since they may say "See you tomorrow at the café". */
   stoppedMessages: ChangeContext['messages']
   /** Sent messages whose waiting emails are dropped, since they may be about the old time, place or status. */
   droppedMessages: ChangeContext['waitingMessages']
@@ -171,6 +171,8 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = +before.startsAt !== +after.startsAt
   const hasNewTimeOrPlace = isMoved || (leavesItsPlace(before, after) && !choices.samePlace)
+  const isOutdated = ({ sendAt }: { sendAt: Date | null }) =>
+    (hasNewTimeOrPlace || before.mode !== after.mode) && sendAt !== null && sendAt > now
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]
@@ -201,7 +203,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     becomesOpen: opens,
     reminders:
       isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
-    stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
+    stoppedMessages: messages.filter((message) => closes || isOutdated(message)),
     droppedMessages: hasNewTimeOrPlace || before.status !== after.status ? situation.waitingMessages : [],
     clearsRsvpPageMessages: hasNewTimeOrPlace,
     clearedSubjects: hasNewTimeOrPlace ? situation.rsvpPageSubjects : [],

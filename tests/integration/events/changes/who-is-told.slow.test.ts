@@ -242,6 +242,21 @@ it('takes scheduled messages, the thank-you, reminders and webhooks along when i
   expect(await db().webhookDelivery.findMany()).toMatchObject([{ body: expect.stringContaining('Updated: Tea') }])
 })
 
+it.each([
+  [{ place: '9 Elm Road' }, {}, 1],
+  [{ mode: 'hybrid' }, {}, 1],
+  [{ place: '12 Main St.' }, { samePlace: true }, 0],
+  [{ title: 'Green tea' }, {}, 0],
+])('stops a scheduled message for a new place or format: %j %j', async (change, choices, drafts) => {
+  const { olga, id, edit, guest } = await published()
+  await guest('Ana')
+  valued(await saveOrSendMessage(olga, message(id, { date: startingIn(19 * day).date, time: '09:00' })))
+
+  await edit(change, choices)
+
+  expect(await db().guestMessage.count({ where: { sendAt: null } })).toBe(drafts)
+})
+
 it('drops emails that were meant for before the end, and lists them', async () => {
   const { olga, id } = await published()
   const ana = await aMember('Ana')
