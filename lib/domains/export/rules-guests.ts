@@ -40,17 +40,25 @@ export type GuestList = {
   walkIns: readonly { name: string; cameAt: Date }[]
 }
 
-/** One column for each current question of the event, then one for each withdrawn question that has an answer. */
+/** One column for each current question of the event, then for each withdrawn one or earlier wording that has an answer. */
 function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
   const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
   const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasCurrentOrFormerText(one, text)))
   // Rebuild missing questions from their answers: earlier releases kept a withdrawn question's answers, but not the
   // question itself.
-  const forgotten = read
-    .filter((text) => !known.some((one) => hasCurrentOrFormerText(one, text)))
-    .map((text) => ({ text, choices: [], formerTexts: [], withdrawn: true }))
+  const forgotten = read.filter((text) => !known.some((one) => hasCurrentOrFormerText(one, text)))
+  const earlier = guests
+    .flatMap(({ earlierAnswers = [] }) => earlierAnswers.map(({ question }) => question))
+    .filter((text) => !known.some((one) => one.text === text))
+  const others = [...new Set([...forgotten, ...earlier])].map((text) => ({
+    text,
+    choices: [],
+    formerTexts: [],
+    withdrawn: true,
+  }))
+
   const columns = new Map<string, Question>()
-  for (const question of [...known, ...forgotten]) {
+  for (const question of [...known, ...others]) {
     let name = question.text
     while (fixedColumns.includes(name) || columns.has(name)) name += ' (question)'
     columns.set(name, question)
@@ -60,7 +68,7 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
 
 /** The cell for a guest's answer. If the question was reworded since, the cell quotes the wording the guest saw. */
 function answerCell(question: Question, answers: readonly Answer[], earlierAnswers: readonly Answer[]): string {
-  const earlier = answerTo(question, earlierAnswers)
+  const earlier = earlierAnswers.find((one) => one.question === question.text)
   if (earlier) return t('{answer} (earlier answer)', { answer: earlier.answer })
 
   const given = answerTo(question, answers)

@@ -14,7 +14,7 @@ import { maySeeEvent } from '#domains/events/policy'
 import { describePattern, patternOf } from '#domains/events/recurrence/rules'
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import { listSeriesForMember } from '#domains/events/regulars/store'
-import { readEarlierAnswers } from '#domains/events/regulars/store-earlier-answers'
+import { readEarlierAnswersForForm } from '#domains/events/regulars/store-earlier-answers'
 import { hasFewerReminders } from '#domains/events/reminders/store'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import type { EventRole } from '#domains/events/roles/rules'
@@ -219,7 +219,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     ...boardAndEventPathsOf(row, givesSeat ? rsvp : null),
     state: rsvp && person && !awaitsConfirm ? guestState(rsvp, person) : 'unconfirmed',
     heldTopics: await visibleHeldTopicsOf(actor, rsvp, row),
-    earlierAnswers: rsvp ? (await readEarlierAnswers(row, [rsvp.personId])).get(rsvp.personId) : undefined,
+    earlierAnswers: rsvp ? await readEarlierAnswersForForm(row, rsvp.personId) : undefined,
     givesSeat,
     undo: rsvp && (await previewCancellationUndo(rsvp)),
     roles: rsvp ? await listRolesLostOnCancel(event.id, rsvp.personId) : [],

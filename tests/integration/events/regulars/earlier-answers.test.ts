@@ -77,7 +77,7 @@ it('looks past a date that asked something else, and never at another series', a
   await save(second, 'Yes')
   valued(await rsvpAsMember(ana, (await anEvent({ questions: question })).id, { answer1: 'Captions' }))
 
-  expect(await earlierAt(third)).toEqual(['No steps'])
+  expect(await earlierAt(third)).toEqual(['No steps', 'Yes'])
 })
 
 it('knows answers that an earlier release saved without their time', async () => {
@@ -85,4 +85,36 @@ it('knows answers that an earlier release saved without their time', async () =>
   await db().rsvp.updateMany({ data: { answeredAt: null } })
 
   expect(await earlierAt(second)).toEqual(['No steps'])
+})
+
+it.each([
+  ['was reworded', [{ text: question, choices: [], formerTexts: [], withdrawn: false }]],
+  ['never had the old words', []],
+])('keeps an answer under its own wording, and out of the form, if the question %s', async (_, questionList) => {
+  const { olga, second, link } = await aRegularWhoAnswered()
+  await db().event.update({ where: { id: second.id }, data: { questions: 'Any dietary needs?', questionList } })
+
+  expect(valued(await getAllGuests(olga, second.id)).guests[0]?.earlierAnswers).toEqual([
+    { question, answer: 'No steps' },
+  ])
+  expect(valued(await getGuestListCsv(olga, second.id)).text).toMatch(
+    /,Any dietary needs\?,Any access needs\?\r\n.*,,No steps \(earlier answer\)/,
+  )
+  expect(valued(await getRsvpLinkPageData(visitor, await link(second))).earlierAnswers).toEqual([])
+})
+
+it.each([`${question} Ramp | Captions`, ''])('lists an answer that the form “%s” can’t hold', async (questions) => {
+  const { second, link, earlierAt } = await aRegularWhoAnswered()
+  await db().event.update({ where: { id: second.id }, data: { questions } })
+
+  expect(await earlierAt(second)).toEqual(['No steps'])
+  expect(valued(await getRsvpLinkPageData(visitor, await link(second))).earlierAnswers).toEqual([])
+})
+
+it('drops the old wording’s answer once the regular has answered the new one', async () => {
+  const { second, third, save, earlierAt } = await aRegularWhoAnswered()
+  await db().event.updateMany({ data: { questions: 'Any other access needs?' } })
+  await save(second, 'Captions')
+
+  expect(await earlierAt(third)).toEqual(['Captions'])
 })
