@@ -50,10 +50,10 @@ export function EditAndRemoveItems({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-/** For moderators, and for the author once the topic has started. */
+/** For moderators. The author has Edit instead, until the topic has started. */
 export function EditTitleItem({ topic }: { topic: TopicView }): ReactNode {
-  const mayEdit = useBoard(
-    (state) => isModerator(state) || (isStartedTopic(topic) && state.me?.topics.includes(topic.id)),
+  const mayEdit = useBoard((state) =>
+    state.me?.topics.includes(topic.id) ? isStartedTopic(topic) : isModerator(state),
   )
   if (!mayEdit || topic.hidden) return null
 

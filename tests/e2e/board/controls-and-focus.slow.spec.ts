@@ -308,8 +308,8 @@ test('a discussed topic goes back to the list, gets a new title there, and a ski
   await expect(queue.getByRole('heading', { name: 'Tea', exact: true })).toBeVisible()
   await expect(page.getByText('Discussed · 1')).toBeHidden()
 
-  await chooseInMore(page, 'Tea', 'Edit title')
-  await page.getByRole('textbox', { name: 'Title' }).fill('Green tea')
+  await chooseInMore(page, 'Tea', 'Edit Tea')
+  await page.getByRole('dialog').getByLabel('What should we talk about?').fill('Green tea')
   await page.keyboard.press('Enter')
   await expect(queue.getByRole('heading', { name: 'Green tea' })).toBeVisible()
 

@@ -102,3 +102,10 @@ it('offers the author and moderators to edit the title of a running topic', () =
 
   expect([offers('ana'), offers('mo'), offers('bo')]).toEqual([true, true, false])
 })
+
+it('offers a moderator one Edit for their own topic', () => {
+  const board = act(aBoard(), by('mo'), { type: 'propose', id: 'tea', title: 'Tea', details: '' })
+  const words = wordsOf(drawn(board, 'mo', createElement(TopicSheet, { topicId: 'tea' })))
+
+  expect(words.match(/Edit( title)?/g)).toEqual(['Edit'])
+})
