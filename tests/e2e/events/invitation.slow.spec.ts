@@ -31,6 +31,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await page.goto(`/organize/events/${event.id}`)
   await page.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
   await expect(page.getByTitle('Preview of the email')).toBeInViewport()
+  await expect(page.getByRole('button', { name: /^Send to/ })).toBeInViewport({ ratio: 1 })
   await page.getByLabel('Personal note').fill('We have **cake**.')
   await page.getByRole('button', { name: 'Send me a test' }).click()
   await expect(page.getByText('It’s on its way to you.')).toBeVisible()

@@ -9,6 +9,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { EmailsPerDayForm } from '#components/mail/emails-per-day-form.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -51,54 +52,58 @@ export default async function AnnouncePage({
       <OrganizeNav active="events" />
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader kicker={t('Tell subscribers')} title={event.title} />
-      <p className="mb-6">
-        <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
-        <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
-      </p>
-      {asksForLimit ? (
-        <Card as="section" className="mb-6 max-w-[46rem]">
-          <h2 className="mb-3 text-lead">{t('Say how many emails a day your plan allows')}</h2>
-          <EmailsPerDayForm saved={null} eventId={id} action={saveLimit} />
-        </Card>
-      ) : null}
-      {toAccept ? (
-        <AcceptTopicsCard event={event} topics={toAccept} isMainAction={!isSentByHand} action={acceptTopics} />
-      ) : null}
-      {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
-        <SingleButtonForm
-          key={String(announcement.held)}
-          action={announce}
-          fields={{ id, intent: announcement.held ? 'resume' : 'hold' }}
-          className="mb-6"
-        >
-          <SubmitButton variant="secondary">
-            {announcement.held ? t('Resume the schedule') : t('Hold the invitation')}
-          </SubmitButton>
-          {announcement.held ? (
-            <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
-          ) : null}
-        </SingleButtonForm>
-      ) : null}
-      <MailPreview mail={mail} />
-      <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
-        {mail.replyTo
-          ? t('Replies go to {email}.', { email: mail.replyTo })
-          : tRich('To get replies, <link>add a contact address</link>.', {
-              link: <TextLink href={paths.organizeSettings()} />,
-            })}
-      </p>
-      {announcement.state === 'open' || recipients > 0 ? (
-        <div className={cx(toAccept && !isSentByHand && 'second-choice')}>
-          <InviteSubscribersCard
-            who={actor.id}
-            values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
-            recipients={recipients}
-            forecast={forecast}
-            late={announcement.state === 'sent'}
-            action={announce}
-          />
+      <div>
+        <p className="mb-6">
+          <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
+          <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
+        </p>
+        <div className="mb-6 max-w-[46rem] empty:hidden">
+          <SendingForecastNotice forecast={forecast} />
         </div>
-      ) : null}
+        {asksForLimit ? (
+          <Card as="section" className="mb-6 max-w-[46rem]">
+            <h2 className="mb-3 text-lead">{t('Say how many emails a day your plan allows')}</h2>
+            <EmailsPerDayForm saved={null} eventId={id} action={saveLimit} />
+          </Card>
+        ) : null}
+        {toAccept ? (
+          <AcceptTopicsCard event={event} topics={toAccept} isMainAction={!isSentByHand} action={acceptTopics} />
+        ) : null}
+        {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
+          <SingleButtonForm
+            key={String(announcement.held)}
+            action={announce}
+            fields={{ id, intent: announcement.held ? 'resume' : 'hold' }}
+            className="mb-6"
+          >
+            <SubmitButton variant="secondary">
+              {announcement.held ? t('Resume the schedule') : t('Hold the invitation')}
+            </SubmitButton>
+            {announcement.held ? (
+              <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
+            ) : null}
+          </SingleButtonForm>
+        ) : null}
+        <MailPreview mail={mail} />
+        <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
+          {mail.replyTo
+            ? t('Replies go to {email}.', { email: mail.replyTo })
+            : tRich('To get replies, <link>add a contact address</link>.', {
+                link: <TextLink href={paths.organizeSettings()} />,
+              })}
+        </p>
+        {announcement.state === 'open' || recipients > 0 ? (
+          <div className={cx('contents', toAccept && !isSentByHand && 'second-choice')}>
+            <InviteSubscribersCard
+              who={actor.id}
+              values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
+              recipients={recipients}
+              late={announcement.state === 'sent'}
+              action={announce}
+            />
+          </div>
+        ) : null}
+      </div>
     </Page>
   )
 }
