@@ -49,6 +49,9 @@ const messagesPath = (id: string | null) => (id ? `/organize/events/${encodePart
 /** Makes a board focus its field for a new topic. */
 export const proposeFragment = '#propose'
 
+/** Makes a board open the dialog of Start over. A fragment of this length would be read as an admission code. */
+export const startOverParameter = 'start-over'
+
 /** Makes a closed board unfold its topics and notes, and scroll to them. */
 export const boardNotesSuffix = '?all=1#all-topics'
 
@@ -76,6 +79,7 @@ export const paths = {
   proposeTopic: (slug: string) => `/events/${encodePart(slug)}/board${proposeFragment}`,
   boardTopic: (slug: string, topicId: string) => `/events/${encodePart(slug)}/board#topic-${encodePart(topicId)}`,
   boardNotes: (slug: string) => `/events/${encodePart(slug)}/board${boardNotesSuffix}`,
+  startOver: (slug: string) => `/events/${encodePart(slug)}/board?${startOverParameter}=1`,
   practiceBoard: () => '/practice',
   wallScreen: (slug: string) => `/events/${encodePart(slug)}/board/screen`,
   tableCards: (slug: string) => `/events/${encodePart(slug)}/board/tables`,
@@ -181,6 +185,7 @@ export const paths = {
     params: { q?: string; show?: string; sort?: string; page?: number; remove?: string } = {},
   ) => `/organize/events/${encodePart(id)}/guests${queryString(params)}`,
   organizeMessages: messagesPath,
+  organizeComments: (id: string) => `${messagesPath(id)}#comments`,
   organizePost: (id: string) => `${messagesPath(id)}?post=1#linkedin`,
   organizeMessage: (id: string | null, messageId: string, page = 1) =>
     `${messagesPath(id)}/${encodePart(messageId)}${queryString({ page })}`,

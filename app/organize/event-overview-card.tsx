@@ -16,7 +16,7 @@ import { mayEditEvents } from '#domains/events/policy'
 import { getIsOwnFirstEvent } from '#domains/events/roles/queries'
 import { getJoinOption } from '#domains/events/rsvp/join-option'
 import type { EventPageView } from '#domains/events/view'
-import { getEventRatings } from '#domains/notes/feedback/feedback'
+import { getEventRatings, getFeedbackComments } from '#domains/notes/feedback/feedback'
 import { getTopicCount } from '#domains/notes/feedback/turnout'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
@@ -32,13 +32,14 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   const now = new Date()
   const past = event.overAt <= now
   const takesTopics = !past && !event.boardIsClosed && event.status !== 'cancelled'
-  const [view, announcement, invitees, topics, leftOver, ratings, isFirst] = await Promise.all([
+  const [view, announcement, invitees, topics, leftOver, ratings, comments, isFirst] = await Promise.all([
     loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
     getInviteeCounts(actor, event.id),
     getTopicCount(actor, event.id),
     takesTopics ? getCarryOverTopicTitles(event.id) : [],
     past ? getEventRatings(event.id) : null,
+    past ? getFeedbackComments(actor, event.id) : [],
     takesTopics && getIsOwnFirstEvent(actor, event.id),
   ])
   if (!view) return children
@@ -96,6 +97,11 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
               {next}
             </InviteSubscribersPrompt>
           )}
+          {comments.length > 0 ? (
+            <TextLink href={paths.organizeComments(event.id)}>
+              {t('Read {count, plural, one {# comment} other {# comments}} from guests', { count: comments.length })}
+            </TextLink>
+          ) : null}
           {isFirst ? (
             <p className="text-fine text-muted">
               {t('New to moderating?')} <TextLink href={paths.practiceBoard()}>{t('Practice first')}</TextLink>

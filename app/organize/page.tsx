@@ -3,6 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { checkOff } from '#app/actions'
 import { forbiddenPage, requireMember } from '#app/guard'
+import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
 import { ToDoList } from '#components/events/overview/to-do-list.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
@@ -13,6 +14,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { getIsOnBreak, getQuietSeries } from '#domains/events/breaks/queries'
 import { getEventWithGuestCounts, getNextEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
@@ -68,6 +70,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       <OrganizeNav active="home" />
       <SuccessNotice done={listQuery.done} />
       <PageHeader title={t('Organize')} actions={create} />
+      <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
       {isMeetingNow ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>

@@ -18,6 +18,7 @@ import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-sta
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { useScrollToTop } from '#components/board/parts/use-scroll-to-top.ts'
+import { useStartOverLink } from '#components/board/parts/use-start-over-link.ts'
 import { useResumedSignIn } from '#components/board/seat/use-resumed-sign-in.ts'
 import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
 import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
@@ -168,6 +169,7 @@ function BoardEffects({ idea }: { idea: string }): ReactNode {
   useResumedSignIn()
   useShortcuts()
   useLinkTarget(idea)
+  useStartOverLink()
   useConnectionAnnouncements()
   useReturnedVotesAnnouncement()
   useAutomaticDoneMark()

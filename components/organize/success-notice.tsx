@@ -24,7 +24,7 @@ const successMessages = perLanguage(() => ({
   restored: t('The event is back on.'),
   withdrawn: t('Unpublished. Only organizers can see it now.'),
   'withdrawn-stopped': t('Unpublished. Only organizers can see it now. Your scheduled messages are drafts again.'),
-  'series-created': t('Series created. Its first events are below.'),
+  'series-created': t('Series created.'),
   'series-saved': t('Series saved.'),
   'series-break-taken': t('Your break has begun.'),
   'series-break-saved': t('Break saved.'),

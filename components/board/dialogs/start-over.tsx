@@ -17,9 +17,7 @@ export function StartOverConfirmation({ close }: { close: () => void }): ReactNo
 
   return (
     <Confirmation
-      text={t(
-        'Discussed and parked topics wait again, with the votes that weren’t spent since. Takeaways, ratings, times and tables go.',
-      )}
+      text={t('Topics and votes stay. Notes go. So do takeaways, ratings, times and tables.')}
       choices={[{ yes: t('Start over'), command: { type: 'start-over' } }]}
       close={close}
     >

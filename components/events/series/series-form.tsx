@@ -44,6 +44,7 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
   })
   const { state } = fields
   const { plan } = state
+  const previewLabel = values.id ? t('Preview changes') : t('Preview dates')
   // Not translated: a storage key.
   const draftName = `series ${values.id ?? `new ${values.copyOf ?? ''}`}`
   return (
@@ -88,7 +89,7 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
             </SeriesPreview>
           ) : null}
           <div>
-            <SubmitButton>{plan ? button : t('Preview dates')}</SubmitButton>
+            <SubmitButton>{plan ? button : previewLabel}</SubmitButton>
           </div>
         </>
       )}

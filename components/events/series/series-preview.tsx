@@ -21,7 +21,7 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
   const { dates, goesOn, gapDays, newInvitation, newStarts, exceptions } = plan
   return (
     <PreviewBeforeSave
-      title={again ? t('This has changed. Check it, then save.') : t('Not saved yet. Check the dates first.')}
+      title={again ? t('This has changed. Check it, then save.') : t('Not saved yet. Check what happens first.')}
       seen={previewFingerprintOf(plan)}
     >
       {dates.length === 0 ? <p>{t('There are no more dates.')}</p> : null}

@@ -183,7 +183,8 @@ async function publishNotes() {
 async function startOver() {
   const dialog = organizer.getByRole('dialog')
 
-  await organizer.goto(listener.url())
+  await organizer.goto('/organize')
+  await expectToRead(organizer, 'The board has been used.')
   await press(organizer, `${fromTour('Start over')}…`)
   await press(dialog, 'Edit notes')
   await press(organizer, fromTour('Save and unpublish'))
@@ -191,6 +192,7 @@ async function startOver() {
 
   await press(organizer, fromTour('Open the board'))
   await press(organizer, 'Start over…')
+  await expect(dialog).toContainText('Topics and votes stay. Notes go.')
   await expect(dialog).toContainText('We’ll delete 4 notes by 3 people. This can’t be undone.')
   await untilSaved(organizer, () => press(dialog, 'Start over'))
   await expect(button(listener, `Vote for ${queues}`)).toBeVisible()

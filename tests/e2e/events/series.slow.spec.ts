@@ -44,7 +44,7 @@ for (const scripts of [true, false]) {
 
       await page.getByLabel('Start', { exact: true }).fill('17:30')
       await expect(page.getByLabel('End', { exact: true })).toHaveValue(scripts ? '18:30' : '19:00')
-      await page.getByRole('button', { name: 'Preview dates' }).click()
+      await page.getByRole('button', { name: 'Preview changes' }).click()
       await expect(page.getByText('4 events change. No one gets an email.')).toBeVisible()
       await page.getByRole('button', { name: 'Save series' }).click()
       await expect(page.getByText('Series saved.')).toBeVisible()
@@ -117,7 +117,7 @@ test('a member is counted in for a series, and has a seat at its other events to
   await page.goto('/organize/events')
   await page.getByRole('link', { name, exact: true }).click()
   await page.getByLabel('Start', { exact: true }).fill('05:00')
-  await page.getByRole('button', { name: 'Preview dates' }).click()
+  await page.getByRole('button', { name: 'Preview changes' }).click()
   await expect(page.getByText('When that is for your guests:')).toBeVisible()
   // Clocks change between the dates, so there are two starts.
   await expect(page.getByText(/ for 1 guest\./).first()).toBeVisible()

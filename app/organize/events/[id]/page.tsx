@@ -6,7 +6,9 @@ import { EventOverviewCard } from '#app/organize/event-overview-card.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
 import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.tsx'
+import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { eventUrl } from '#domains/events/calendar/queries'
 import { previewDeleteOrUnpublish, previewEditOrStatusChange } from '#domains/events/changes/queries'
 import { getLatestGuests } from '#domains/events/guests/queries'
@@ -39,6 +41,7 @@ export default async function OrganizeEventPage({
 
   return (
     <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={success}>
+      <RehearsalNotices events={await getRehearsedEvents(id)} />
       <DirectionsNotice directions={directions} place={event.place} savedId={id} />
       <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { getPublicTopicsOfEvent } from '#domains/board/queries'
+import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { readBoard } from '#domains/board/store/read'
 import { runDueTimers } from '#domains/board/write/timers'
 import { autosaveText, getTextHistory, getTextVersion } from '#domains/notes/editing/autosave-and-history'
@@ -109,4 +110,28 @@ it('lists only waiting topics on pages before the event, and all of them in invi
   expect((await readTopicTeaser({ id })).topics).toHaveLength(2)
   await db().event.updateMany({ data: { startsAt: fromNow(0) } })
   expect(await onPages()).toEqual(['Naps', 'Tea'])
+})
+
+it('finds a rehearsal, running or closed, until its board starts over', async () => {
+  const { id, send, close } = await aRehearsal()
+  const other = await anEvent()
+  expect(await getRehearsedEvents()).toHaveLength(1)
+  expect(await getRehearsedEvents(other.id)).toEqual([])
+
+  await close()
+  expect(await getRehearsedEvents(id)).toHaveLength(1)
+
+  await send(startOver)
+  expect(await getRehearsedEvents()).toEqual([])
+})
+
+it.each([
+  ['draft', 16, 1],
+  ['published', 14, 0],
+  ['cancelled', 16, 0],
+] as const)('finds a rehearsal only while it can start over: %s, in %i minutes', async (status, minutes, count) => {
+  await aRehearsal()
+  await db().event.updateMany({ data: { status, startsAt: fromNow(minutes * 60_000) } })
+
+  expect(await getRehearsedEvents()).toHaveLength(count)
 })

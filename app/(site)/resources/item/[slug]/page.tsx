@@ -99,9 +99,6 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
             </div>
           </Card>
           <BacklinkSection title={t('Where it came up')} backlinks={mentions} path={paths.resource(slug)} />
-          {mentions.items.length === 0 && mentions.page === 1 ? (
-            <p className="mt-10 text-muted">{t('This hasn’t come up in our notes yet.')}</p>
-          ) : null}
         </div>
         <LibraryLinks title={t('Related')} links={related} />
       </div>

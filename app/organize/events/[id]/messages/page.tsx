@@ -95,7 +95,7 @@ export default async function MessagesPage({
         </Section>
       ) : null}
       {comments.length > 0 ? (
-        <Section title={t('Comments from guests')}>
+        <Section id="comments" title={t('Comments from guests')}>
           <ul className="grid max-w-[46rem] gap-4">
             {comments.map((comment) => (
               <li key={comment} dir="auto" className="whitespace-pre-line wrap-anywhere">

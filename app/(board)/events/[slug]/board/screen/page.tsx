@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { missingBoardPage } from '#app/(board)/events/[slug]/board/missing-board.tsx'
+import { missingWallPage } from '#app/(board)/events/[slug]/board/missing-board.tsx'
 import { WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { getBoard } from '#domains/board/queries'
 import { getEvent } from '#domains/events/pages/queries'
@@ -26,7 +26,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   const event = await getEvent(visitor, asked)
   if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.wallScreen(event.slug), { table }))
   const board = event ? await getBoard({ sessionId: null, guest: null }, event.id) : null
-  if (!event || !board?.ok) return missingBoardPage()
+  if (!event || !board?.ok) return missingWallPage(asked)
 
   const {
     me: _me,
