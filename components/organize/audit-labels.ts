@@ -107,6 +107,7 @@ const actionLabels = perLanguage(
     'link-check-stopped': tIn('audit log', 'stopped a check for dead links'),
     'address-declined': tIn('audit log', 'dismissed a link from a board'),
     'regular-ended': tIn('audit log', 'stopped saving seats for'),
+    'name-corrected': tIn('audit log', 'corrected the name'),
     'name-hidden': tIn('audit log', 'hid the name'),
     'name-restored': tIn('audit log', 'unhid the name'),
     'report-saved': tIn('audit log', 'saved a report'),

@@ -61,6 +61,8 @@ const successMessages = perLanguage(() => ({
   'token-revoked': t('Revoked. Programs can’t use that token anymore.'),
   'guest-seated': t('Added. We’re emailing them their seat.'),
   seated: t('They have a seat now. We’re emailing them.'),
+  'guest-seated-already': t('They already have a seat, so we sent no email.'),
+  'guest-queued-already': t('They’re already on the waitlist, so we sent no email.'),
   'guest-queued': t('The event is full, so they’re on the waitlist. We’re emailing them.'),
   'guest-removed': t('Removed. We’re emailing them.'),
   chosen: t('Added.'),

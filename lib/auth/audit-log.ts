@@ -109,6 +109,7 @@ export type AuditActions = {
   'link-check-stopped': { subject: 'library' }
   'address-declined': { subject: 'library' }
   'regular-ended': { subject: 'person' }
+  'name-corrected': { subject: 'person' }
   'name-hidden': { subject: 'person' }
   'name-restored': { subject: 'person' }
   'report-saved': { subject: 'report'; detail: { state: 'open' | 'closed' } }

@@ -156,11 +156,13 @@ export const exemptFiles = {
     // Only organizers see these names.
     'lib/domains/export/community/store-private-data.ts',
     'lib/domains/events/changes/store-dependent-records.ts',
-    'lib/domains/events/invitations/store-cant-make-it.ts',
+    'lib/domains/events/store-guest-state-sql.ts',
     'lib/domains/events/invitations/store-invitees.ts',
     // People with a role, and the viewer's own name.
     'lib/domains/events/roles/store.ts',
     'lib/domains/board/store/identities.ts',
+    // The board's names of people without an RSVP.
+    'lib/domains/events/attendance/store.ts',
     // Compares a name, and returns none.
     'lib/domains/board/store/anonymize.ts',
   ],

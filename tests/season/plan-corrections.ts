@@ -9,7 +9,7 @@ import { names } from '#tests/season/world'
 
 const [regular, asking, renamed] = names
 
-/** Notes are corrected and unpublished within the ten minutes after publishing. Then a guest's details change. */
+/** Notes are corrected and unpublished within the ten minutes after publishing. Then a guest's details change, and a moderator cancels. */
 export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'online', repeat: 'weekly', questions: 'Do you need captions?' }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
@@ -32,7 +32,10 @@ export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
       ),
     ),
     steps.expectEarlierAnswer(regular, 'captions'),
+    steps.correctName(renamed, `${renamed} Costa`),
     steps.bounce(renamed),
     steps.confirmWithNewName(renamed, `${renamed} Lima`),
+    steps.cancelAsModerator(asking),
+    steps.stopModerating(asking),
   ),
 })

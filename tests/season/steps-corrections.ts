@@ -1,6 +1,8 @@
 import { getAllGuests } from '#domains/events/guests/queries'
-import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { assignModerator } from '#domains/events/roles/moderators'
+import { cancelRsvpAsMember, requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { publishNotesInEditor, saveNotes, startNotes } from '#domains/notes/editing/commands'
+import { correctPersonName } from '#domains/people/manage/commands-correct-name'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
@@ -69,3 +71,23 @@ export const confirmWithNewName = (name: Name, typed: string) =>
     const token = tokenIn(person, 'rsvp-request', 'rsvp')
     return actByRsvpLink(person, token, { action: 'confirm', useTypedName: true }, 'a laptop')
   })
+
+export const cancelAsModerator = (name: Name) =>
+  stepAbout(name, 'PERSON moderates the next event, and cancels', async ({ world, person }) => {
+    const { id } = nextEventOf(world)
+    valued(await assignModerator(world.organizer, id, person.email))
+    valued(await rsvpAsMember(person, id))
+    await settle(world)
+
+    return cancelRsvpAsMember(person, id)
+  })
+
+export const stopModerating = (name: Name) =>
+  stepAbout(name, 'PERSON gives the role back on their RSVP page', ({ person }) =>
+    actByRsvpLink(person, tokenIn(person, 'rsvp-cancelled', 'rsvp'), { action: 'stop-moderating' }, 'a laptop'),
+  )
+
+export const correctName = (name: Name, typed: string) =>
+  stepAbout(name, `An organizer corrects PERSON’s name to ${typed}`, ({ world, person }) =>
+    correctPersonName(world.organizer, { id: person.id, name: typed }),
+  )

@@ -122,6 +122,7 @@ const guestLists = () =>
   [world.event.id, world.past.id].flatMap((eventId) => [
     paths.organizeEvent(eventId),
     paths.organizeGuests(eventId, { show: 'waitlisted' }),
+    paths.organizeDoor(eventId),
     paths.organizeDoor(eventId, world.bystander.id),
     paths.organizeModerators(eventId),
     paths.organizeNotes(eventId),

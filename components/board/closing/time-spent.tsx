@@ -14,13 +14,11 @@ import { t } from '#lib/translation/t'
 /** The discussed topics with their minutes, as a bar and a list. */
 export function TimeSpent(): ReactNode {
   const topics = useBoard(({ view }) => reachedTopicsOf(view), haveSameItems)
-  const people = useBoard(({ view }) => view.counts.people + view.paperVoters)
 
   const parts = topics.map(({ spentMs: ms, table }) => ({ ms, table }))
   const facts = [
     t('{count, plural, one {# topic} other {# topics}}', { count: topics.length }),
     t('{count, plural, one {# minute} other {# minutes}}', { count: elapsedMinutesOf(parts) }),
-    t('{count, plural, one {# person} other {# people}} on the board', { count: people }),
   ]
   return (
     <section aria-labelledby="time-spent" className="time-spent">

@@ -36,7 +36,7 @@ type GuestTableProps = {
   /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
   seat: FormAction | null
   pools: SeatPlan['pools']
-  /** Whether the viewer sees email addresses. */
+  /** Whether the viewer sees email addresses, and so may open people’s pages. */
   addresses: boolean
 }
 
@@ -75,7 +75,7 @@ export function GuestTable({
         cells: [
           <WithAvatar key="name" name={guest.name}>
             {numbered ? <span className="fact mr-3 text-muted">{found.before + at + 1}.</span> : null}
-            <bdi>{guest.name || t('No name yet')}</bdi>
+            <GuestName guest={guest} isLink={addresses} />
             {guest.answers.map(({ question, answer }) => (
               <CellNote key={question}>
                 <bdi>
@@ -132,6 +132,11 @@ export function GuestTable({
       }))}
     />
   )
+}
+
+function GuestName({ guest, isLink }: { guest: ManagedGuest; isLink: boolean }): ReactNode {
+  const name = <bdi>{guest.name || t('No name yet')}</bdi>
+  return isLink ? <TextLink href={paths.organizePerson(guest.id)}>{name}</TextLink> : name
 }
 
 type GiveSeatProps = Pick<GuestTableProps, 'eventId' | 'pools'> & { action: FormAction; guest: ManagedGuest }

@@ -8,9 +8,12 @@ import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { eventRoles } from '#domains/events/roles/rules'
 import { roleNames } from '#domains/events/roles/view'
+import type { SuggestedPerson } from '#domains/people/manage/view'
 import { t } from '#lib/translation/t'
 
-export function AssignRoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {
+type Props = { action: FormAction; eventId: string; suggested: readonly SuggestedPerson[] }
+
+export function AssignRoleForm({ action, eventId, suggested }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'role' })
   const messages = failure ? (failure.fields?.email ?? [failure.message]) : undefined
   return (
@@ -20,6 +23,7 @@ export function AssignRoleForm({ action, eventId }: { action: FormAction; eventI
         <TextInput
           {...field('email')}
           type="email"
+          list="role-people"
           label={t('Add by email')}
           hint={t('New here? Add them under Guests first, unless they’ll moderate.')}
           autoComplete="off"
@@ -35,6 +39,11 @@ export function AssignRoleForm({ action, eventId }: { action: FormAction; eventI
           ))}
         </Select>
       </div>
+      <datalist id="role-people">
+        {suggested.map(({ name, email }) => (
+          <option key={email} value={email} label={name} />
+        ))}
+      </datalist>
       <NewMemberHint />
       <div>
         <SubmitButton variant="secondary">{t('Add person')}</SubmitButton>

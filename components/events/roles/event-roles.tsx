@@ -7,6 +7,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#domains/events/guests/view'
 import { openRolesPhrase, type RoleHolderView, roleNames } from '#domains/events/roles/view'
+import type { SuggestedPerson } from '#domains/people/manage/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { AssignRoleForm } from './assign-role-form.tsx'
@@ -21,6 +22,7 @@ type EventRolesProps = {
   open: Parameters<typeof openRolesPhrase>[0]
   /** By person id: how many seats a waitlisted host gets by being accepted. */
   seatsForHosts?: Readonly<Record<string, number>>
+  suggested?: readonly SuggestedPerson[]
   actions: { assign: FormAction; remove: FormAction; uninvite: FormAction } | null
 }
 
@@ -31,6 +33,7 @@ export function EventRoles({
   invited,
   open,
   seatsForHosts = {},
+  suggested = [],
   actions,
 }: EventRolesProps): ReactNode {
   const needed = openRolesPhrase(open)
@@ -57,7 +60,7 @@ export function EventRoles({
             </RoleHolderRow>
           ))}
           {invited.map((email) => (
-            <RoleHolderRow key={email} name={email} detail={t('Becomes a moderator when they first sign in')}>
+            <RoleHolderRow key={email} {...invitedModeratorTexts(email, suggested)}>
               {actions ? (
                 <RemoveRoleButton
                   action={actions.uninvite}
@@ -80,9 +83,16 @@ export function EventRoles({
           ) : null}
         </p>
       ) : null}
-      {actions ? <AssignRoleForm action={actions.assign} eventId={eventId} /> : null}
+      {actions ? <AssignRoleForm action={actions.assign} eventId={eventId} suggested={suggested} /> : null}
     </div>
   )
+}
+
+/** An invited moderator has no account, but may be a subscriber with a name. */
+function invitedModeratorTexts(email: string, known: readonly SuggestedPerson[]): { name: string; detail: string } {
+  const name = known.find((person) => person.email === email)?.name
+  const detail = t('Becomes a moderator when they first sign in')
+  return name ? { name, detail: `${detail} · ${email}` } : { name: email, detail }
 }
 
 function roleHolderDetails({ role, name, email, waits, hasSeat }: RoleHolderView): string {

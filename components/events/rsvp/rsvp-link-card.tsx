@@ -326,7 +326,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   )
 }
 
-function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
+function UndoCancelForm({ token, link: { undo, state }, done }: RsvpLinkCardProps): ReactNode {
   if (undo === null)
     return (
       <>
@@ -338,6 +338,7 @@ function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): Re
   const { title, text, button } = undoCancelPromptTexts(undo)
   return (
     <RsvpActionForm token={token} action="undo">
+      {done === 'stop-moderating' ? <Notice tone="success" title={t('You gave the role back.')} /> : null}
       <Notice title={`${title}.`}>{text}</Notice>
       <SubmitButton wide>{button}</SubmitButton>
     </RsvpActionForm>

@@ -121,6 +121,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('keep') }).describe('Answers “Still coming?” with yes.'),
   z.object({ action: z.literal('undo') }),
   z
+    .object({ action: z.literal('stop-moderating') })
+    .describe('Gives back the moderator’s role, which `cancel` keeps. Only after canceling.'),
+  z
     .object({ action: z.literal('answer'), ...answers })
     .describe('Replaces the guest’s answers to the event’s questions.'),
   z

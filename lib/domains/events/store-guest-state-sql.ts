@@ -31,3 +31,13 @@ export function awaitsApprovalSql(alias: Alias): Prisma.Sql {
 
 /** The same for the RSVP `r`. It is a constant, since other domains may call only a store's functions that take `tx`. */
 export const rsvpAwaitsApprovalSql: Prisma.Sql = awaitsApprovalSql('r')
+
+/** SQL for who can't make it to which event, and since when. An RSVP takes precedence over the answer to an invitation. */
+export const cantMakeItSql = Prisma.sql`(
+  SELECT i."eventId", i."email", coalesce(nullif(p."name", ''), nullif(s."name", '')) AS "name", i."declinedAt" AS "since"
+    FROM "Invitation" i LEFT JOIN "Person" p ON p."email" = i."email" LEFT JOIN "Subscription" s ON s."email" = i."email"
+   WHERE i."declinedAt" IS NOT NULL AND p."removedAt" IS NULL
+     AND NOT EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = i."eventId" AND r."personId" = p."id")
+  UNION ALL
+  SELECT r."eventId", p."email", nullif(p."name", ''), coalesce(r."cancelledAt", r."createdAt")
+    FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE ${guestStateSql('r')} = 'cancelled')`

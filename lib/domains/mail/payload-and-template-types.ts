@@ -122,7 +122,8 @@ export type MailPayloads = {
   'event-role-assigned': { eventId: string; role: EventRole }
   'event-role-removed': { eventId: string; role: EventRole }
   /** Tells organizers which roles a member claimed or gave up. */
-  'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' }
+  /** `stillModerates`: a moderator can't come, and keeps the role. It is no value of `change`, which 0.12.0 would read as a claim. */
+  'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned'; stillModerates?: true }
   /** Tells organizers about a health check that keeps failing. */
   'site-problem': { check: string }
   'site-restored': { auditEntryId: string }

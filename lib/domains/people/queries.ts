@@ -1,6 +1,6 @@
 import { type Successor, suggestHostAndContact } from '#domains/people/manage/rules-handover'
-import { readPersonDetails, searchPeople } from '#domains/people/manage/store'
-import type { ManagedPerson, PeoplePage, PeopleQuery } from '#domains/people/manage/view'
+import { listNamedPeople, readPersonDetails, searchPeople } from '#domains/people/manage/store'
+import type { ManagedPerson, PeoplePage, PeopleQuery, SuggestedPerson } from '#domains/people/manage/view'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from '#domains/people/person/rules'
 import {
   findFirstPersonByRole,
@@ -91,4 +91,9 @@ export async function getSamplePersonForSignIn(role: 'organizer' | 'member'): Pr
   if (env().mode !== 'local') return null
   const person = await findFirstPersonByRole(role)
   return person && { name: person.name }
+}
+
+/** The people whom a field for an email address suggests by name. Empty for everyone but organizers. */
+export async function getSuggestedPeople(actor: Actor): Promise<SuggestedPerson[]> {
+  return isOrganizer(actor) ? listNamedPeople() : []
 }

@@ -30,12 +30,13 @@ async function listAuditEntries(
   const rows = await db().$queryRaw<Row[]>`
     SELECT a."id", a."at", a."act", a."subject", a."subjectId", a."detail", a."actorId",
       who."name" AS "actorName", whom."name" AS "whom",
-      CASE WHEN a."subject" IN ('event', 'notes') THEN e."title" WHEN a."subject" = 'person' THEN p."name"
+      CASE WHEN a."subject" IN ('event', 'notes') THEN e."title" WHEN a."subject" = 'person' THEN coalesce(p."name", u."name")
         WHEN a."subject" = 'series' THEN s."title" WHEN a."subject" = 'library' THEN coalesce(n."title", r."title") END AS "title"
     FROM "AuditEntry" a
     LEFT JOIN "Person" who ON who."id" = a."actorId"
     LEFT JOIN "Person" whom ON whom."id"::text = a."detail"->>'personId'
     LEFT JOIN "Person" p ON a."subject" = 'person' AND p."id"::text = a."subjectId"
+    LEFT JOIN "Subscription" u ON a."act" = 'name-corrected' AND u."id"::text = a."subjectId"
     LEFT JOIN "Series" s ON a."subject" = 'series' AND s."id"::text = a."subjectId"
     LEFT JOIN "Entry" n ON a."subject" = 'library' AND n."id"::text = a."subjectId"
     LEFT JOIN "Resource" r ON a."subject" = 'library' AND r."id"::text = a."subjectId"

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { awaitSeatMail } from '#tests/support/browser/guest'
-import { aMeeting } from '#tests/support/database/dump'
+import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
 import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/sites/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
@@ -39,6 +39,13 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
   await expect(page.getByRole('heading', { name: 'Write a message' })).toBeVisible()
   await page.goto(`/organize/events/${id}/guests`)
 
+  await page.getByRole('link', { name: 'Gus Guest', exact: true }).click()
+  await expect(page.getByRole('link', { name: email })).toHaveAttribute('href', /^mailto:/)
+  await page.getByRole('textbox', { name: 'Name' }).fill('Gus Lima')
+  await page.getByRole('button', { name: 'Save name' }).click()
+  await expect(page.getByRole('heading', { name: 'Gus Lima' })).toBeVisible()
+  await page.goto(`/organize/events/${id}/guests`)
+
   await page.getByLabel('Search by name or email address').fill('gus')
   await page.getByRole('button', { name: 'Find' }).click()
   await page.getByRole('row').filter({ hasText: email }).getByRole('link', { name: 'Remove' }).click()
@@ -50,7 +57,11 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
 
 test('a host checks guests in by QR code, and by name while the connection is lost', async ({ context, page }) => {
   await signInAs(page, 'organizer')
-  const { id } = await aMeeting(`Check-in ${newId().slice(0, 6)}`)
+  const startsAt = new Date(Date.now() + 3_600_000)
+  const { id } = await aMeeting(`Check-in ${newId().slice(0, 6)}`, {
+    startsAt,
+    endsAt: new Date(+startsAt + 3_600_000),
+  })
   const names = ['Ana', 'Bo'].map((name) => `${name} ${newId().slice(0, 6)}`)
   for (const name of names) {
     const add = { action: 'add', name, email: freshAddress('door') }
@@ -73,6 +84,11 @@ test('a host checks guests in by QR code, and by name while the connection is lo
   await expect(page.getByText('1 check-in isn’t saved yet.')).toBeHidden()
   const saved = (await (await page.request.get(door)).json()) as { guests: { came: boolean }[] }
   expect(saved.guests.map(({ came }) => came)).toEqual([true, true])
+
+  await postponeMeeting(id)
+  await page.reload()
+  await expect(page.getByText(/This code is for another day: .*2099/)).toBeVisible()
+  await expect(page.getByRole('button', { name: /Check in|Undo/ })).toHaveCount(0)
 })
 
 test('no button moves at the door, and a double tap checks in once', async ({ page }) => {

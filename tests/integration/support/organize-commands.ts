@@ -56,6 +56,7 @@ import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
 import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
+import { correctPersonName } from '#domains/people/manage/commands-correct-name'
 import { setPersonTags } from '#domains/people/manage/commands-person-tags'
 import {
   addOfferNote,
@@ -344,6 +345,11 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   addOrganizer: async () => {
     const { id, email } = await aMember('Mo')
     return { run: (actor) => addOrganizer(actor, { email }), act: 'role-changed', subjectId: id, again: 'ok' }
+  },
+  correctPersonName: async () => {
+    const { id } = await aPerson('Mo', { hasSignedIn: false })
+    const run = (actor: Actor) => correctPersonName(actor, { id, name: 'Moe' })
+    return { run, act: 'name-corrected', subjectId: id, again: 'ok' }
   },
   setPersonTags: async () => {
     const { id } = await aPerson('Mo')

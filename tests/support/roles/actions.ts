@@ -93,6 +93,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   '(site)/events/[slug]/actions.ts giveBack': { cells: signedIn, send: speaker },
   '(site)/events/[slug]/actions.ts showName': { cells: withoutRole, send: speaker },
   '(site)/notes/[slug]/actions.ts claim': { cells: signedIn, send: speaker },
+  '(account)/invitation/[token]/actions.ts giveBack': { cells: signedIn, send: speaker },
   '(site)/notes/[slug]/actions.ts giveBack': { cells: signedIn, send: speaker },
   '(site)/notes/[slug]/actions.ts showName': { cells: withoutRole, send: speaker },
   '(site)/events/[slug]/actions.ts publishDraft': { cells: organizersOnly, send: ({ draft: { id } }) => ({ id }) },
@@ -380,6 +381,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
   'organize/people/[id]/actions.ts changeName': {
     cells: organizersOnly,
     send: ({ bystander: { id } }) => ({ personId: id, name: 'hidden' }),
+  },
+  'organize/people/[id]/actions.ts correctName': {
+    cells: organizersOnly,
+    send: ({ bystander: { id } }) => ({ id, name: 'Corrected Name' }),
   },
   'organize/people/[id]/actions.ts changeTags': {
     cells: organizersOnly,

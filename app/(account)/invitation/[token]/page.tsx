@@ -3,6 +3,7 @@ import { cache, type ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
+import { StillModerating } from '#app/still-moderating.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
@@ -35,6 +36,7 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { statusOf } from '#lib/http/response/problem-response'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { giveBack } from './actions.ts'
 
 // Cached, because metadata and page both need it.
 const readLink = cache(async (token: string) => getInvitation(await currentActor(), token))
@@ -121,6 +123,7 @@ export default async function InvitationPage({
               ) : null
             }
           />
+          {declined ? <StillModerating giveBack={giveBack} actor={actor} event={event} email={email} /> : null}
         </div>
         {hasAnswered ? location : null}
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}

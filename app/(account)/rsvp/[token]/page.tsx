@@ -3,6 +3,7 @@ import { cache, type ReactNode } from 'react'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
+import { StillModerating } from '#app/still-moderating.tsx'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
@@ -84,6 +85,9 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
           ) : null
         }
       />
+      {link.state === 'cancelled' ? (
+        <StillModerating actor={actor} event={event} email={link.email} rsvpToken={token} />
+      ) : null}
       <RsvpPageMessages messages={page.messages} timeZone={event.timeZone} />
       {carryOver && board?.stage !== 'closed' ? (
         <CarryOverQuestions

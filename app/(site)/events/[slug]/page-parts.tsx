@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { FutureEventsOffer } from '#app/future-events-offer.tsx'
+import { StillModerating } from '#app/still-moderating.tsx'
 import { BoardLink, hasNotesOnBoard } from '#components/events/board-link.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
@@ -165,6 +166,9 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
       )}
     >
       <RsvpCard {...viewer.card} />
+      {actor.kind === 'member' && event.moderates ? (
+        <StillModerating giveBack={giveBack} actor={actor} event={event} email={actor.email} />
+      ) : null}
       {page.onlineInstead && !query.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
       {actor.kind === 'member' && viewer.offersFutureEvents ? (
         <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={query.chose} />

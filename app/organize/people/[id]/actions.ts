@@ -8,8 +8,9 @@ import { endRegularBody } from '#domains/events/regulars/schema'
 import { endRegularAsOrganizer } from '#domains/events/rsvp/commands-end-regular'
 import { blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { setRole } from '#domains/people/commands'
+import { correctPersonName } from '#domains/people/manage/commands-correct-name'
 import { setPersonTags } from '#domains/people/manage/commands-person-tags'
-import { handoverBody, removalBody, tagsBody } from '#domains/people/manage/schema'
+import { handoverBody, nameCorrectionBody, removalBody, tagsBody } from '#domains/people/manage/schema'
 import { nameBody, roleBody } from '#domains/people/person/schema'
 import { getPersonDetails } from '#domains/people/queries'
 import { removeSubscriber } from '#domains/people/subscriptions/commands'
@@ -69,6 +70,13 @@ export async function changeName(_before: FormState, form: FormData): Promise<Fo
   return runForm(form, nameBody, {
     command: (actor, { personId, name }) => setNameHiddenOnAllBoards(actor, { personId, hidden: name === 'hidden' }),
     done: ({ personId, name }) => redirectWithConfirmation(paths.organizePerson(personId), `name-${name}`),
+  })
+}
+
+export async function correctName(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, nameCorrectionBody, {
+    command: correctPersonName,
+    done: ({ id }) => redirectWithConfirmation(paths.organizePerson(id), 'saved'),
   })
 }
 

@@ -11,12 +11,14 @@ import { TagsForm } from '#components/organize/person-tags.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
+import { CorrectNameForm } from '#components/people/correct-name-form.tsx'
 import { HandoverForm } from '#components/people/handover-form.tsx'
 import { SubscriptionDetails } from '#components/people/subscriptions/subscription-details.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { mailtoLink } from '#components/ui/mailto.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getSeriesOfRegular } from '#domains/events/regulars/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
@@ -28,7 +30,16 @@ import { isMembersOnly } from '#domains/site/view'
 import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
-import { changeName, changeRole, changeTags, endRegular, remove, removeSubscription, stepDown } from './actions.ts'
+import {
+  changeName,
+  changeRole,
+  changeTags,
+  correctName,
+  endRegular,
+  remove,
+  removeSubscription,
+  stepDown,
+} from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: person'), robots: { index: false } })
 
@@ -49,6 +60,7 @@ export default async function PersonPage({
   const site = await currentSite()
   const zone = actor.timeZone ?? site.timeZone
   const email = (person ?? subscriber)?.email ?? ''
+  const name = person?.name || subscriber?.name || ''
 
   const removed = Boolean(person?.removedAt)
   const ahead = rsvps.filter(({ state }) => isActiveRsvp(state)).length
@@ -71,11 +83,18 @@ export default async function PersonPage({
       <SuccessNotice done={done} />
       <PageHeader
         kicker={<BackLink to={[[t('All people'), paths.organizePeople()]]} />}
-        title={person?.name || subscriber?.name || t('No name yet')}
+        title={name || t('No name yet')}
       />
       <LabeledDetailsList
         items={[
-          { label: t('Email'), value: <span className="wrap-anywhere">{email}</span> },
+          {
+            label: t('Email'),
+            value: (
+              <a href={mailtoLink(email)} className="wrap-anywhere">
+                {email}
+              </a>
+            ),
+          },
           ...(person
             ? accountDetails(person, zone)
             : [{ label: t('Account'), value: t('None until they RSVP or sign in') }]),
@@ -113,6 +132,12 @@ export default async function PersonPage({
           </ul>
         </Section>
       ) : null}
+      <Section title={t('Name')}>
+        <div className="grid gap-8">
+          {person?.hasSignedIn ? null : <CorrectNameForm key={name} id={id} name={name} action={correctName} />}
+          {person ? <HideNameForm person={person} changeName={changeName} /> : null}
+        </div>
+      </Section>
       {person ? (
         <AccountForms
           actor={actor}
@@ -174,9 +199,6 @@ async function AccountForms({
           )}
         </Section>
       )}
-      <Section title={t('Name')}>
-        <HideNameForm person={person} changeName={changeName} />
-      </Section>
       {blockSection}
       {actor.id === id ? null : (
         <Section title={t('Erase their data')}>

@@ -1,6 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { walkIns } from './store-walk-ins.ts'
 
 // The definition of attendance for all counts, lists and email audiences. It has three sources: check-ins, personal
@@ -128,6 +129,19 @@ export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
   const found = await tx.$queryRaw<unknown[]>`
     SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestIsCounted}`
   return found.length > 0
+}
+
+/** The names of those who took part on the board and have no RSVP. Empty under the Chatham House Rule. */
+export async function listNamesOnlyOnBoard(eventId: string): Promise<string[]> {
+  const found = await db().$queryRaw<{ name: string }[]>`
+    SELECT n."name" FROM "Participant" a JOIN "Event" e ON e."id" = a."boardId" LEFT JOIN "Person" p ON p."id" = a."personId",
+      LATERAL (SELECT CASE WHEN a."hasBoardName" THEN a."name" ELSE coalesce(p."name", a."name") END AS "name") n
+     WHERE e."id" = ${eventId}::uuid AND NOT e."chathamHouse" AND ${attendedOnBoard}
+       AND n."name" <> '' AND NOT a."hidden" AND p."nameHidden" IS NOT TRUE AND p."removedAt" IS NULL
+       AND NOT EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."personId" = a."personId")
+       AND NOT EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = e."id" AND r."participantId" = a."id" AND a."personId" IS NULL)
+     ORDER BY ${alphabeticalSql('n."name"')}`
+  return found.map(({ name }) => name)
 }
 
 /** Links an RSVP to the board participant who uses the same browser. An existing link is not replaced. */

@@ -175,3 +175,8 @@ export function checkInButtonLabel({ checkedIn, state }: CheckInGuest, isOrganiz
 }
 
 export const maxWalkInNameLength = 60
+
+export type DatedEvent = { id: string; title: string; startsAt: Date; timeZone: string }
+
+/** The event of a QR code that was scanned on another day, and today's events at which the viewer may check guests in. */
+export type OtherDayScan = { event: DatedEvent; today: DatedEvent[] }

@@ -1,6 +1,5 @@
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { cancelLockedRsvp } from '#domains/events/rsvp/commands'
-import { hasPrivilegedRole } from '#domains/events/rsvp/store'
 import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#domains/events/rules'
 import {
   guestState,
@@ -55,13 +54,12 @@ async function withLockedGuest(
   })
 }
 
-/** Corrects a mistyped name when a guest whose RSVP is canceled is added again. People who have signed in or hold a role keep theirs. */
+/** Corrects a mistyped name when a guest whose RSVP is canceled is added again. People who have signed in keep theirs. */
 async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person, name: string): Promise<Result<null>> {
   const rsvp = await store.findRsvp(tx, eventId, person.id)
   if (rsvp?.status !== 'cancelled' || name === person.name) return ok(null)
 
-  const keepsName = person.hasSignedIn || (await hasPrivilegedRole(tx, person))
-  if (keepsName && differsFromAccountName(person, name))
+  if (person.hasSignedIn && differsFromAccountName(person, name))
     return wrongField(
       'name',
       t('This email address belongs to {name}. Enter that name, which only they can change.', {
@@ -69,7 +67,7 @@ async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person
       }),
     )
 
-  if (!keepsName) await savePersonNameAndTimeZone(tx, person.id, { name })
+  if (!person.hasSignedIn) await savePersonNameAndTimeZone(tx, person.id, { name })
   return ok(null)
 }
 
@@ -77,13 +75,14 @@ async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person
  * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent.
  * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP.
  *   If that RSVP is canceled, correct the name instead. Without this option, an existing person keeps their name.
+ *   With it, `isRepeat` says that their RSVP stayed as it was, so they get no email.
  */
 export async function addGuest(
   actor: Actor,
   eventId: string,
   guest: { name: string; email: string } & SeatChoices,
   { checksName = false } = {},
-): Promise<Result<ChangedGuest>> {
+): Promise<Result<ChangedGuest & { isRepeat?: true }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
@@ -108,9 +107,10 @@ export async function addGuest(
     if (!done.ok) return done
     await approveRsvps(tx, eventId, [person.id])
     const after = await readChangedGuest(tx, eventId, person)
+    if (after.state === before.state) return ok(checksName ? { ...after, isRepeat: true as const } : after)
+
     const detail = { personId: person.id }
-    if (after.state !== before.state)
-      await recordAuditEntry(tx, actor, { act: 'guest-added', subject: 'event', subjectId: eventId, detail })
+    await recordAuditEntry(tx, actor, { act: 'guest-added', subject: 'event', subjectId: eventId, detail })
     return ok(after)
   })
 }

@@ -1,4 +1,4 @@
-import { countAttendanceSoFar } from '#domains/events/attendance/store'
+import { countAttendanceSoFar, listNamesOnlyOnBoard } from '#domains/events/attendance/store'
 import { listMyRsvps } from '#domains/events/lists/store'
 import { mayEditEvents } from '#domains/events/policy'
 import { readEarlierAnswers } from '#domains/events/regulars/store-earlier-answers'
@@ -62,6 +62,11 @@ export async function getSeatPools(actor: Actor, eventId: string): Promise<SeatP
 /** How many came so far, with or without an RSVP. Null if no one was counted, or the actor may not see the guests. */
 export async function getAttendanceSoFar(actor: Actor, eventId: string): Promise<number | null> {
   return (await checkMaySeeGuests(actor, eventId)).ok ? countAttendanceSoFar(db(), eventId) : null
+}
+
+/** Who came by the board alone. Empty if the actor may not see the guests. */
+export async function getNamesOnlyOnBoard(actor: Actor, eventId: string): Promise<string[]> {
+  return (await checkMaySeeGuests(actor, eventId)).ok ? listNamesOnlyOnBoard(eventId) : []
 }
 
 /** The guests who await approval. Empty if the actor may not see the guests. */

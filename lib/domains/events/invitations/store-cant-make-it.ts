@@ -1,20 +1,10 @@
-import { guestStateSql } from '#domains/events/store-guest-state-sql'
+import { cantMakeItSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 
 // Someone says no on their invitation's page, or by canceling their RSVP. A subscriber's no is also a request for the notes.
 // Someone who misses the waitlist's offer also counts as “can't make it”, but never said no, so no notes are requested.
-
-/** SQL for who can't make it to which event, and since when. An RSVP takes precedence over the answer to an invitation. */
-export const cantMakeItSql = Prisma.sql`(
-  SELECT i."eventId", i."email", coalesce(nullif(p."name", ''), nullif(s."name", '')) AS "name", i."declinedAt" AS "since"
-    FROM "Invitation" i LEFT JOIN "Person" p ON p."email" = i."email" LEFT JOIN "Subscription" s ON s."email" = i."email"
-   WHERE i."declinedAt" IS NOT NULL AND p."removedAt" IS NULL
-     AND NOT EXISTS (SELECT FROM "Rsvp" r WHERE r."eventId" = i."eventId" AND r."personId" = p."id")
-  UNION ALL
-  SELECT r."eventId", p."email", nullif(p."name", ''), coalesce(r."cancelledAt", r."createdAt")
-    FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE ${guestStateSql('r')} = 'cancelled')`
 
 /** Whether someone pressed “Can’t make it”. They may have an RSVP by now. */
 export async function hasDeclined(tx: Tx, eventId: string, email: string): Promise<boolean> {

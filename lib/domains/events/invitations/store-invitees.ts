@@ -1,11 +1,11 @@
 import { eventOrganizersSql } from '#domains/events/roles/store-organizers'
+import { cantMakeItSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import { personMatchesSql } from '#domains/search/store'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
 import { type PagePosition, pageOf } from '#lib/paging'
-import { cantMakeItSql } from './store-cant-make-it.ts'
 
 // The table `Invitation`: who was invited to an event, and what they answered.
 

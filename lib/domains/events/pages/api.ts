@@ -134,6 +134,7 @@ export const actByLink = operation({
         'change',
         'cancel',
         'keep',
+        'stop-moderating',
         'undo',
         'answer',
         'accept',
@@ -153,7 +154,7 @@ export const actByLink = operation({
     404: ['bad-link', 'no-such-event', 'no-such-board', 'no-such-earlier-topic'],
     409: [
       ...['link-expired', 'not-confirmed', 'already-confirmed', 'event-cancelled', 'event-over', 'id-reused'],
-      ...['no-seat', 'seats-taken', 'seats-shared', 'taken-already', 'board-closed', 'not-proposing'],
+      ...['no-seat', 'seats-taken', 'seats-shared', 'taken-already', 'board-closed', 'not-proposing', 'has-rsvp'],
       ...['no-offer', 'rsvps-closed', 'too-many-topics', 'board-full', 'canceled-by-organizer', 'seated-meanwhile'],
     ],
     429: ['too-many-changes'],

@@ -1,9 +1,16 @@
 import { enqueueMail } from '#domains/mail/outbox'
+import type { MailPayloads } from '#domains/mail/payload-and-template-types'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import type { Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
-import type { EventRole } from './rules.ts'
-import { addAcceptedRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
+import {
+  addAcceptedRoleHolder,
+  addRoleHolder,
+  type HeldRole,
+  isAbsentModerator,
+  removeRolesOf,
+  rolesToRestore,
+} from './store.ts'
 
 /**
  * Emails the organizers, except the address `by`, that someone claimed or gave up roles. Each organizer gets at most
@@ -11,11 +18,21 @@ import { addAcceptedRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rol
  */
 export async function notifyOrganizersOfRoles(
   tx: Tx,
-  payload: { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' },
+  payload: MailPayloads['event-roles-changed'],
   by: string,
 ): Promise<void> {
   for (const to of await listOrganizerEmails(tx))
     if (to !== by) await enqueueMail(tx, { kind: 'event-roles-changed', to, payload, limit: 'event-role', late: true })
+}
+
+/** Call this after saving someone's no. If they moderate, organizers hear that they can't come and keep the role. */
+export async function notifyOrganizersIfModerator(tx: Tx, eventId: string, email: string): Promise<void> {
+  if (await isAbsentModerator(tx, eventId, email))
+    await notifyOrganizersOfRoles(
+      tx,
+      { eventId, roles: ['moderator'], change: 'returned', stillModerates: true },
+      email,
+    )
 }
 
 /**

@@ -15,7 +15,7 @@ import { newId } from '#lib/ids'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { notifyOrganizersOfRoles } from './commands-release-and-restore.ts'
-import { assignModerator } from './moderators.ts'
+import { assignModerator, deleteModeratorInvitation } from './moderators.ts'
 import { type EventRole, noSuchRole, roleFilledError, roleNeedsSeatError, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 
@@ -65,20 +65,37 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)
     const seats = await lockSeats(tx, eventId)
-    if (!seats) return noSuchEvent()
-    const open = checkEventAcceptsRsvps(seats.event, seats.now)
-    if (!open.ok) return open
-    const claimed = await store.removeRoleHolder(tx, { eventId, personId: actor.id, role })
-    const moderated = role === 'moderator' && (await removeModerator(tx, eventId, actor.id))
-    if (!claimed && !moderated) return ok(null)
-    if (moderated) {
-      await notify(tx, 'quorum_person', actor.id)
-      const detail = { personId: actor.id }
-      await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
-    }
-    await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'returned' }, actor.email)
-    return ok(null)
+    return seats ? giveUpLockedRole(tx, seats, actor, role) : noSuchEvent()
   })
+}
+
+/** As `giveUpRole`. The caller must lock the Person and Event rows. */
+export async function giveUpLockedRole(
+  tx: Tx,
+  seats: LockedSeats,
+  { id: personId, email }: { id: string; email: string },
+  role: EventRole,
+): Promise<Result<null>> {
+  const open = checkEventAcceptsRsvps(seats.event, seats.now)
+  if (!open.ok) return open
+
+  const eventId = seats.event.id
+  const claimed = await store.removeRoleHolder(tx, { eventId, personId, role })
+  const moderated =
+    role === 'moderator' &&
+    ((await removeModerator(tx, eventId, personId)) || (await deleteModeratorInvitation(tx, eventId, email)))
+  if (!claimed && !moderated) return ok(null)
+
+  if (moderated) {
+    await notify(tx, 'quorum_person', personId)
+    await recordAuditEntry(
+      tx,
+      { kind: 'member', id: personId },
+      { act: 'moderator-released', subject: 'event', subjectId: eventId, detail: { personId } },
+    )
+  }
+  await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'returned' }, email)
+  return ok(null)
 }
 
 /** Saves whether the event's page names the actor, as a guest and in all their roles. Works after the event too. */

@@ -31,13 +31,16 @@ async function readEventRolesSummary(eventId: string) {
     )
     return names.length > 0 ? [withLabel(roleNames()[role][names.length === 1 ? 'one' : 'many'], names.join(', '))] : []
   })
-  const who = [...lines, ...(needed ? [t('Still needed: {roles}', { roles: needed })] : [])].join('\n')
+  const absences = (await store.listAbsentModerators(db(), eventId)).map(({ name, email }) =>
+    t('{name} can’t make it, and is still a moderator.', { name: isolateBidi(name ?? email) }),
+  )
+  const who = [...lines, ...absences, ...(needed ? [t('Still needed: {roles}', { roles: needed })] : [])].join('\n')
   const hostWaits = holders.some(({ role, waits }) => role === 'host' && waits)
   return { event, who, hostWaits, url: env().siteUrl + paths.organizeModerators(eventId) }
 }
 
 function roleChangeMailTexts(
-  { roles, change }: Change,
+  { roles, change, stillModerates }: Change,
   hostWaits: boolean,
 ): { news: string; text: string; button: string } {
   const texts = roles.map((role) => roleMailTexts()[role])
@@ -47,7 +50,9 @@ function roleChangeMailTexts(
   if (change === 'returned')
     return {
       news: only?.returnedSubject ?? t('Your {listOfRoles} can’t make it', { listOfRoles: names }),
-      text: t('Someone gave back a role: {roles}.', { roles: names }),
+      text: stillModerates
+        ? t('A moderator can’t come. They keep the role until they give it back or you remove them.')
+        : t('Someone gave back a role: {roles}.', { roles: names }),
       button,
     }
   if (roles.includes('moderator'))
@@ -65,6 +70,15 @@ function roleChangeMailTexts(
       button: t('Review and accept'),
     }
   return { news, text, button }
+}
+
+/** A moderator may have undone their no, or given the role back, before the email is sent. */
+async function withoutOutdatedAbsences(changes: Change[]): Promise<Change[]> {
+  const current: Change[] = []
+  for (const change of changes)
+    if (!change.stillModerates || (await store.listAbsentModerators(db(), change.eventId)).length > 0)
+      current.push(change)
+  return current
 }
 
 const assignedRoleFooterReason = () => t('You got this email because an organizer gave you a role at this event.')
@@ -122,7 +136,8 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-roles-changed': async (change, to) => {
       // These emails are rate-limited per organizer, so add the role changes whose own emails were not sent.
-      const changes = [change, ...(await readPayloadsOfDroppedMails(db(), { kind: 'event-roles-changed', to }))]
+      const dropped = await readPayloadsOfDroppedMails(db(), { kind: 'event-roles-changed', to })
+      const changes = await withoutOutdatedAbsences([change, ...dropped])
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readEventRolesSummary))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
@@ -142,8 +157,8 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
         )
       const { event, who, url } = first
       const { news, text, button } =
-        changes.length === 1
-          ? roleChangeMailTexts(change, first.hostWaits)
+        changes.length === 1 && changes[0]
+          ? roleChangeMailTexts(changes[0], first.hostWaits)
           : {
               news: t('Roles changed'),
               text: t('Members claimed roles or gave them back.'),

@@ -186,7 +186,7 @@ async function addModeratorInvitation(tx: Tx, eventId: string, email: string): P
   return (await tx.moderatorInvitation.createMany({ data: [{ eventId, email }], skipDuplicates: true })).count === 1
 }
 
-async function deleteModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
+export async function deleteModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.deleteMany({ where: { eventId, email } })).count === 1
 }
 

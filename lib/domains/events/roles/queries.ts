@@ -117,3 +117,8 @@ export async function getSeatsForWaitingHosts(actor: Actor, eventId: string): Pr
   const hosts = mayEditEvents(actor) ? await store.listHostsToSeat(db(), eventId) : []
   return Object.fromEntries(hosts.map(({ personId, plusOnes }) => [personId, 1 + plusOnes]))
 }
+
+/** Whether this address said no to the event, and still moderates it. The caller has its session or its signed link. */
+export async function getIsAbsentModerator(eventId: string, email: string): Promise<boolean> {
+  return store.isAbsentModerator(db(), eventId, email)
+}

@@ -1,6 +1,6 @@
 import { type EventStatus, publishedAndUpcomingEvents } from '#domains/events/rules-status'
 import { agreedToBeNamed, isNameVisible } from '#domains/events/store-guest-names'
-import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
+import { cantMakeItSql, onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma, type Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -84,6 +84,20 @@ export async function listModeration(eventIds: readonly string[]): Promise<(Mode
              WHERE m."eventId" = e."id" ORDER BY ${alphabeticalSql('p."name"')}, p."id")
         || ARRAY(SELECT i."email" FROM "ModeratorInvitation" i WHERE i."eventId" = e."id" ORDER BY i."email") AS "names"
       FROM "Event" e WHERE e."id" = ANY(${[...eventIds]}::uuid[]) AND NOT event_is_canceled(e)`
+}
+
+/** The moderators, also invited ones, who canceled their RSVP or declined the event's invitation. */
+export function listAbsentModerators(tx: Tx, eventId: string): Promise<{ name: string | null; email: string }[]> {
+  return tx.$queryRaw`
+    ${prepared} SELECT c."name", c."email" FROM ${cantMakeItSql} c WHERE c."eventId" = ${eventId}::uuid AND c."email" IN (
+      SELECT p."email" FROM "EventModerator" m JOIN "Person" p ON p."id" = m."personId" WHERE m."eventId" = ${eventId}::uuid
+      UNION ALL
+      SELECT "email" FROM "ModeratorInvitation" WHERE "eventId" = ${eventId}::uuid)
+     ORDER BY c."email"`
+}
+
+export async function isAbsentModerator(tx: Tx, eventId: string, email: string): Promise<boolean> {
+  return (await listAbsentModerators(tx, eventId)).some((moderator) => moderator.email === email)
 }
 
 type Key = { eventId: string; personId: string; role: EventRole }

@@ -9,7 +9,7 @@ import { limitRsvpLinkActions } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
+import { cancelRsvpByLink, resolveRsvpLink, stopModeratingByLink, undoCancelByLink } from './commands.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import {
   acceptSeatOffer,
@@ -50,6 +50,7 @@ async function runNonConfirmLinkAction(
   if (input.action === 'save')
     return saveNameAndTopicByLink(actor, token, input, visit, (tx) => saveAnswersAndPlusOnes(tx, token, input))
   if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)
+  if (input.action === 'stop-moderating') return withoutSession(await stopModeratingByLink(token))
   return withoutSession(await applySeatActionByLink(token, input))
 }
 

@@ -1,6 +1,11 @@
 import { takeBackAttendance } from '#domains/events/attendance/take-back'
 import { requestNotesAfterNo } from '#domains/events/invitations/store-cant-make-it'
-import { releaseRoles, restoreRoles } from '#domains/events/roles/commands-release-and-restore'
+import { giveUpLockedRole } from '#domains/events/roles/commands'
+import {
+  notifyOrganizersIfModerator,
+  releaseRoles,
+  restoreRoles,
+} from '#domains/events/roles/commands-release-and-restore'
 import {
   checkEventAcceptsRsvps,
   checkPlusOnes,
@@ -176,6 +181,7 @@ export async function cancelLockedRsvp(
   const sequence = invited ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const freedRoles = await releaseRoles(tx, { id: rsvp.personId, email }, seats.event.id)
   await cancelRsvpRow(tx, rsvp, sequence, seats.now, why.byDesk, freedRoles)
+  await notifyOrganizersIfModerator(tx, seats.event.id, email)
   await requestNotesAfterNo(tx, [seats.event.id], email)
   await takeBackAttendance(tx, rsvp, seats)
 
@@ -232,6 +238,19 @@ export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
 
     const { seats, rsvp, email } = locked.value
     return cancelLockedRsvp(tx, seats, rsvp, email)
+  })
+}
+
+/** Gives back the moderator's role that canceling left them. A link may do so, as it frees every other role. Idempotent. */
+export async function stopModeratingByLink(text: string): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const locked = await lockRsvpByLink(tx, text)
+    if (!locked.ok) return locked
+
+    const { seats, rsvp, email } = locked.value
+    if (rsvp.status !== 'cancelled') return fail('conflict', 'has-rsvp', t('Cancel your RSVP first.'))
+
+    return giveUpLockedRole(tx, seats, { id: rsvp.personId, email }, 'moderator')
   })
 }
 

@@ -1,6 +1,7 @@
 import type { DeclineInput } from '#domains/events/invitations/schema'
-import { saveDeclinedAt } from '#domains/events/invitations/store-cant-make-it'
+import { hasDeclined, saveDeclinedAt } from '#domains/events/invitations/store-cant-make-it'
 import { recordInvitation } from '#domains/events/invitations/store-invitees'
+import { notifyOrganizersIfModerator } from '#domains/events/roles/commands-release-and-restore'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent } from '#domains/events/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvp } from '#domains/events/store'
@@ -12,7 +13,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { forwardedMemberOf, resolveInvitation } from './invitation.ts'
 
-/** Saves “Can’t make it” for an invitation's recipient, or takes it back. Changes no RSVP, and sends nothing. Idempotent. */
+/** Saves “Can’t make it” for an invitation's recipient, or takes it back. Changes no RSVP. Idempotent. */
 export async function setInvitationDeclined(
   actor: Actor,
   token: string,
@@ -39,7 +40,9 @@ export async function setInvitationDeclined(
 
     // A link from the page of a new subscription, or from an earlier release's thank-you, has no record yet.
     await recordInvitation(tx, eventId, { id: recipientId, email })
+    const isNewNo = action === 'decline' && !(await hasDeclined(tx, eventId, email))
     await saveDeclinedAt(tx, eventId, email, action === 'decline' ? seats.now : null)
+    if (isNewNo) await notifyOrganizersIfModerator(tx, eventId, email)
     return ok(null)
   })
 }

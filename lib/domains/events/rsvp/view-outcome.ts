@@ -35,6 +35,7 @@ export const outcomeMessages: Record<RsvpOutcome, OutcomeMessages> = {
   'let-go': { withSeat: tLater('You dropped your topic.') },
   undo: { withSeat: rolesAreBack, onWaitlist: tLater('Someone else has your seat now.') },
   cancel: {},
+  'stop-moderating': {},
   unknown: {},
 }
 

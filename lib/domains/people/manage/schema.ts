@@ -24,6 +24,8 @@ export const tagsBody = z.object({
   seen: z.string().default(''),
 })
 
+export const nameCorrectionBody = z.object({ id, name: label(tField('The name'), 60) })
+
 export const removalBody = z.object({ personId: id, to: z.enum(['removed', 'back']) })
 
 /** The form that adds an organizer. `name` is used only if their account has no name yet. */

@@ -12,6 +12,7 @@ import {
   type PeopleQuery,
   type PeopleSort,
   peopleFilters,
+  type SuggestedPerson,
   showsSubscriptions,
 } from './view.ts'
 
@@ -24,6 +25,7 @@ const columns = {
   role: true,
   createdAt: true,
   nameHidden: true,
+  hasSignedIn: true,
   removedAt: true,
   tags: true,
 } as const
@@ -122,4 +124,11 @@ export async function listOrganizerEmails(tx: Tx): Promise<string[]> {
   const where = { role: 'organizer', removedAt: null } as const
   const rows = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
   return rows.map(({ email }) => email)
+}
+
+/** Everyone in the list of people who has a name, in alphabetical order. */
+export async function listNamedPeople(): Promise<SuggestedPerson[]> {
+  return db().$queryRaw`
+    SELECT p."name", p."email" FROM ${allPeopleSql} WHERE ${filterConditions.everybody} AND p."name" <> ''
+     ORDER BY ${alphabeticalSql('p."name"')}, p."email"`
 }

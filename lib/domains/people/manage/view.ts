@@ -17,12 +17,13 @@ export type ManagedPerson = {
   role: 'member' | 'organizer'
   createdAt: Date
   nameHidden: boolean
+  hasSignedIn: boolean
   removedAt: Date | null
   tags: string[]
 }
 
 /** A row in the organizers' list of people. For a subscriber without an account, `id` is the subscription's id. */
-export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt'> & {
+export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt' | 'hasSignedIn'> & {
   role: ManagedPerson['role'] | 'subscriber'
   subscribed: boolean
   /** When the person joined. In a list of subscriptions, when their subscription began or ended. */
@@ -48,3 +49,5 @@ export type PeoplePage = PagePosition & {
   /** The number of email addresses that were entered in a subscribe form and never confirmed. */
   unconfirmed: number
 }
+
+export type SuggestedPerson = Pick<ManagedPerson, 'name' | 'email'>

@@ -6,7 +6,7 @@ import { countAttendanceSoFar, hasAttended, peopleMet } from '#domains/events/at
 import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { getCheckInList } from '#domains/events/check-in/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#domains/events/feedback/schema'
-import { getGuests } from '#domains/events/guests/queries'
+import { getGuests, getNamesOnlyOnBoard } from '#domains/events/guests/queries'
 import { invitationToken } from '#domains/events/invitations/mail'
 import {
   findPersonalMeetingPath,
@@ -320,4 +320,23 @@ describe('the check-in list', () => {
     const { guests } = accepted(await getCheckInList(actorOf(olga, 'organizer'), event.id))
     expect(guests.map(({ came }) => came)).toEqual([true, false])
   })
+})
+
+it('names those who came by the board alone, unless they are hidden or under the Chatham House Rule', async () => {
+  const { event, olga } = await aRunningEvent()
+  const organizer = actorOf(olga, 'organizer')
+  const others = { Hidden: { hidden: true }, Removed: { removedAt: new Date() }, Early: { attended: false } }
+  for (const name of ['Zoë <b>', ...Object.keys(others)]) await aGuest(event.id, name)
+  for (const [name, data] of Object.entries(others)) await db().participant.updateMany({ where: { name }, data })
+  await joins(olga, event.id)
+  expect(await getNamesOnlyOnBoard(organizer, event.id)).toEqual(['Olga', 'Zoë <b>'])
+
+  await db().rsvp.create({
+    data: { id: newId(), eventId: event.id, personId: olga.personId, status: 'going', queuedAt: new Date() },
+  })
+  expect(await getNamesOnlyOnBoard(organizer, event.id)).toEqual(['Zoë <b>'])
+  expect(await getNamesOnlyOnBoard(visitor, event.id)).toEqual([])
+
+  await db().event.update({ where: { id: event.id }, data: { chathamHouse: true } })
+  expect(await getNamesOnlyOnBoard(organizer, event.id)).toEqual([])
 })

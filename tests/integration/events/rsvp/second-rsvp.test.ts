@@ -118,7 +118,7 @@ it('tells an organizer who adds the second person in the form', async () => {
   expect(await addGuest(olga, event.id, { name: 'Bruno Lima', email }, { checksName: true })).toMatchObject({
     failure: { fields: { email: [expect.stringContaining('Ana Lima')] } },
   })
-  valued(await addGuest(olga, event.id, { name: 'Ana Lima', email }, { checksName: true }))
+  expect(valued(await addGuest(olga, event.id, { name: 'Ana Lima', email }, { checksName: true })).isRepeat).toBe(true)
   valued(await addGuest(olga, event.id, { name: 'Bruno Lima', email }))
   expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana Lima' } }])
 })

@@ -2,9 +2,10 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { CheckInList } from '#components/events/check-in/check-in-list.tsx'
+import { CodeForOtherDay } from '#components/events/check-in/code-for-other-day.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
-import { getCheckInList } from '#domains/events/check-in/queries'
+import { getCheckInList, getOtherDayScan } from '#domains/events/check-in/queries'
 import { walkInsOpenAt } from '#domains/events/check-in/rules'
 import { getCheckInEvent } from '#domains/events/pages/queries'
 import { mayEditEvents, maySeeGuests } from '#domains/events/policy'
@@ -21,14 +22,19 @@ export default async function DoorPage({
 }: PageProps<'/organize/events/[id]/door'>): Promise<ReactNode> {
   const { id } = await params
   const { guest: scanned } = await searchParams
-  const actor = await requireMember(paths.organizeDoor(id, typeof scanned === 'string' ? scanned : undefined))
+  const scannedId = typeof scanned === 'string' ? scanned : undefined
+  const actor = await requireMember(paths.organizeDoor(id, scannedId))
+
+  const now = new Date()
+  const otherDay = scanned === undefined ? null : await getOtherDayScan(actor, id, now)
+  if (otherDay) return <CodeForOtherDay {...otherDay} personId={scannedId} />
+
   const [event, door] = await Promise.all([getCheckInEvent(actor, id), getCheckInList(actor, id)])
   if (!event.ok) return refusedPage(event.failure)
   if (!door.ok) return refusedPage(door.failure)
   const { guests } = door.value
   const { status, moderators } = event.value
   const isHost = !maySeeGuests(actor, { status, moderatorIds: moderators.map((one) => one.id) })
-  const now = new Date()
   const opensAt = walkInsOpenAt(event.value)
   return (
     <OrganizeEventLayout

@@ -12,8 +12,10 @@ import { paths } from '#lib/paths'
 export async function add(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, guestAddition, {
     command: (actor, guest) => addGuest(actor, guest.id, guest, { checksName: true }),
-    done: ({ id }, { status }) =>
-      redirectWithConfirmation(paths.organizeGuests(id), status === 'going' ? 'guest-seated' : 'guest-queued'),
+    done: ({ id }, { status, isRepeat }) => {
+      const done = status === 'going' ? 'guest-seated' : 'guest-queued'
+      redirectWithConfirmation(paths.organizeGuests(id), isRepeat ? `${done}-already` : done)
+    },
   })
 }
 

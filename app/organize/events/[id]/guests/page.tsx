@@ -10,7 +10,13 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getWalkIns } from '#domains/events/check-in/queries'
-import { getAttendanceSoFar, getGuests, getGuestsToApprove, getRemovableGuest } from '#domains/events/guests/queries'
+import {
+  getAttendanceSoFar,
+  getGuests,
+  getGuestsToApprove,
+  getNamesOnlyOnBoard,
+  getRemovableGuest,
+} from '#domains/events/guests/queries'
 import { guestListQuery } from '#domains/events/guests/schema'
 import { guestDisplayName } from '#domains/events/guests/view'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -42,6 +48,7 @@ export default async function GuestsPage({
   const edits = mayEditEvents(actor)
   const mayChangeGuests = edits && !past && event.status === 'published'
   const walkIns = await getWalkIns(actor, id)
+  const onlyOnBoard = await getNamesOnlyOnBoard(actor, id)
   const total = await getAttendanceSoFar(actor, id)
   const declines = guestToRemove?.state === 'to-approve'
   const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
@@ -98,6 +105,11 @@ export default async function GuestsPage({
       {walkIns.length > 0 ? (
         <p className="mt-6 wrap-anywhere">
           {tRich('Came without an RSVP: {names}', { names: <bdi>{walkIns.map(({ name }) => name).join(', ')}</bdi> })}
+        </p>
+      ) : null}
+      {onlyOnBoard.length > 0 ? (
+        <p className="mt-6 wrap-anywhere">
+          {tRich('Also on the board: {names}', { names: <bdi>{onlyOnBoard.join(', ')}</bdi> })}
         </p>
       ) : null}
       {edits && event.status === 'published' ? (

@@ -6,6 +6,7 @@ import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getRoleHoldersAndOpenRoles, getSeatsForWaitingHosts } from '#domains/events/roles/queries'
+import { getSuggestedPeople } from '#domains/people/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { assign, remove, uninvite } from './actions.ts'
@@ -34,6 +35,7 @@ export default async function RolesPage({
     >
       <EventRoles
         seatsForHosts={await getSeatsForWaitingHosts(actor, id)}
+        suggested={await getSuggestedPeople(actor)}
         eventId={id}
         {...roles.value}
         actions={edits ? { assign, remove, uninvite } : null}

@@ -1,0 +1,39 @@
+import { noSuchPerson } from '#domains/people/person/rules'
+import { lockExistingPerson, lockPerson, savePersonNameAndTimeZone } from '#domains/people/person/store'
+import { findSubscription } from '#domains/people/subscriptions/store'
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { type Tx, transaction } from '#lib/db/client'
+import type { Person } from '#lib/db/generated/client'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+/** Corrects the name of someone who has never signed in. `id` is that of a person or a subscription. Idempotent. */
+export async function correctPersonName(
+  actor: Actor,
+  { id, name }: { id: string; name: string },
+): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can correct names.'))
+
+  return transaction(async (tx) => {
+    // A subscriber may have RSVP'd or signed in since the form was opened.
+    const subscription = await findSubscription(id, tx)
+    const person = subscription ? await lockExistingPerson(tx, subscription.email) : await lockPerson(tx, id)
+    const owner = person ?? subscription
+    if (!owner) return noSuchPerson()
+    if (person?.hasSignedIn)
+      return fail('conflict', 'has-signed-in', t('They have signed in, so only they can change their name.'))
+    if (owner.name === name) return ok(null)
+
+    if (person) await renamePerson(tx, person, name)
+    await tx.subscription.updateMany({ where: { email: owner.email }, data: { name } })
+    await recordAuditEntry(tx, actor, { act: 'name-corrected', subject: 'person', subjectId: owner.id })
+    return ok(null)
+  })
+}
+
+async function renamePerson(tx: Tx, person: Person, name: string): Promise<void> {
+  await savePersonNameAndTimeZone(tx, person.id, { name })
+  // A different name that was typed at the door stays, or its host would learn whose address they typed.
+  await tx.rsvp.updateMany({ where: { personId: person.id, doorName: person.name }, data: { doorName: name } })
+}
