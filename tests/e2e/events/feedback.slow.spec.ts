@@ -47,6 +47,7 @@ test('guests answer “Still coming?” the day before, and rate the event after
   await expect(page.getByText('Not sent yet. Save your changes first.')).toBeVisible()
   await page.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
+  await expect(page.getByText('Save your changes first')).toBeHidden()
   await page.getByRole('button', { name: 'Send now' }).click()
   await expect(page.getByText('The emails are on their way.')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Send now' })).toBeHidden()

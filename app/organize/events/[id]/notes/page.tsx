@@ -98,11 +98,13 @@ export default async function EditNotesPage({
         }
       />
       {notes ? (
-        <WaitingEmailsNotice
-          {...{ event, thanks, isOver, sendNow }}
-          markdown={notes.markdown}
-          hourCycle={site.hourCycle}
-        />
+        <ResetOnSave at={at}>
+          <WaitingEmailsNotice
+            {...{ event, thanks, isOver, sendNow }}
+            markdown={notes.markdown}
+            hourCycle={site.hourCycle}
+          />
+        </ResetOnSave>
       ) : null}
       {hiddenWords.length > 0 ? (
         <Notice
