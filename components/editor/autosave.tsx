@@ -18,8 +18,8 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
   const save = useEffectEvent(async () => {
     const form = statusRef.current?.closest('form')
     if (!form) return ok(null)
-    const { markdown = '', revision = '', formId = '', resumedId = '' } = formValues(new FormData(form))
-    const sent = await send({ markdown, revision, formId, resumedId })
+    const { markdown = '', revision = '', formId = '', resumedId = '', addedIds = '' } = formValues(new FormData(form))
+    const sent = await send({ markdown, revision, formId, resumedId, addedIds })
     if (sent.ok) form.dispatchEvent(new CustomEvent(autosavedEvent, { detail: markdown }))
     return sent
   })

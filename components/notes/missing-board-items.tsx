@@ -8,7 +8,13 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { type BoardOffer, newOffersOf } from '#domains/notes/text/rules-board-offers'
+import {
+  type BoardOffer,
+  hasRoomFor,
+  idOfItem,
+  idsAddedWith,
+  newOffersOf,
+} from '#domains/notes/text/rules-board-offers'
 import {
   type MissingItem,
   makeItemInNotesTest,
@@ -50,6 +56,25 @@ function itemCountsText(items: readonly MissingItem[]): string {
   return joinWithAnd(counts)
 }
 
+/** `ids` has all that this form has added, and `asNew` the part that came from the list of new items. */
+type Added = { ids: readonly string[]; asNew: readonly string[] }
+
+function sortOffers(markdown: string, items: readonly BoardOffer[], added: Added) {
+  const inText = new Set(items.filter(makeItemInNotesTest(markdown)))
+  const untaken = new Set(newOffersOf(markdown, items, added.ids))
+  const addedAsNew = new Set(added.asNew)
+  const isFresh = (item: BoardOffer) => untaken.has(item) || (inText.has(item) && addedAsNew.has(idOfItem(item)))
+  const missing = [...untaken].filter((item) => !inText.has(item))
+
+  return {
+    inText,
+    fresh: items.filter(isFresh),
+    leftOut: items.filter((item) => !isFresh(item)),
+    missing,
+    hasRoom: missing.length === 0 || hasRoomFor(markdown, missing),
+  }
+}
+
 /**
  * Lists board items that the notes lack, each with an Add button. Add all takes only the new ones, so that what an editor
  * has cut stays cut. Added ones stay listed, to keep layout and focus.
@@ -57,44 +82,46 @@ function itemCountsText(items: readonly MissingItem[]): string {
 export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
+  const [added, setAdded] = useState<Added>({ ids: [], asNew: [] })
   const text = useDeferredValue(markdown)
-  const has = useMemo(() => makeItemInNotesTest(text), [text])
-  // Adding an item brings its cut topic back, which would move it to the other list, and lose the focus.
-  const [addedFromLeftOut, setAddedFromLeftOut] = useState<readonly BoardOffer[]>([])
-  const fresh = useMemo(() => newOffersOf(text, items), [items, text]).filter(
-    (item) => !addedFromLeftOut.includes(item),
+  // Lags with the text, or an item that was just added would look cut for a moment.
+  const addedToText = useDeferredValue(added)
+  const { inText, fresh, leftOut, missing, hasRoom } = useMemo(
+    () => sortOffers(text, items, addedToText),
+    [text, items, addedToText],
   )
-  const leftOut = items.filter((item) => !fresh.includes(item))
 
   // Reads the field, since `text` may lag behind it.
-  const add = (choose: (markdown: string) => readonly MissingItem[]) => {
+  const add = (choose: (markdown: string) => readonly BoardOffer[]) => {
     const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
 
     const isInField = makeItemInNotesTest(field.value)
     const wanted = choose(field.value).filter((item) => !isInField(item))
-    if (wanted.length > 0) setFieldValue(field, withMissingItems(field.value, wanted))
-  }
+    if (wanted.length === 0) return
 
-  const addOne = (item: BoardOffer) => {
-    if (leftOut.includes(item)) setAddedFromLeftOut([...addedFromLeftOut, item])
-    add(() => [item])
+    const ids = new Set([...added.ids, ...wanted.flatMap(idsAddedWith)])
+    const asNew = fresh.map(idOfItem).filter((id) => ids.has(id))
+    setAdded({ ids: [...ids], asNew })
+    setFieldValue(field, withMissingItems(field.value, wanted))
   }
 
   const listOf = (listed: readonly BoardOffer[]) => (
     <ul className="divide-y divide-line">
       {listed.map((item) => (
-        <MissingItemRow key={items.indexOf(item)} offer={item} isAdded={has(item)} onAdd={() => addOne(item)} />
+        <MissingItemRow key={idOfItem(item)} offer={item} isAdded={inText.has(item)} onAdd={() => add(() => [item])} />
       ))}
     </ul>
   )
 
   return (
     <div ref={containerRef} className="grid gap-2">
+      <input type="hidden" name="addedIds" value={added.ids.join(' ')} readOnly />
       {fresh.length > 0 ? (
         <NewItemsCard
-          missing={fresh.filter((item) => !has(item))}
-          onAddAll={() => add((current) => newOffersOf(current, items))}
+          missing={missing}
+          hasRoom={hasRoom}
+          onAddAll={() => add((current) => newOffersOf(current, items, added.ids))}
         >
           {listOf(fresh)}
         </NewItemsCard>
@@ -110,9 +137,14 @@ export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer
   )
 }
 
-type NewItemsCardProps = { missing: readonly MissingItem[]; onAddAll: () => void; children: ReactNode }
+type NewItemsCardProps = {
+  missing: readonly MissingItem[]
+  hasRoom: boolean
+  onAddAll: () => void
+  children: ReactNode
+}
 
-function NewItemsCard({ missing, onAddAll, children }: NewItemsCardProps): ReactNode {
+function NewItemsCard({ missing, hasRoom, onAddAll, children }: NewItemsCardProps): ReactNode {
   return (
     <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">
       <div className="flex items-start justify-between gap-4">
@@ -124,9 +156,12 @@ function NewItemsCard({ missing, onAddAll, children }: NewItemsCardProps): React
             {missing.length > 0
               ? t('Not in these notes: {counts}.', { counts: itemCountsText(missing) })
               : t('It’s all in your text. Save to keep it.')}
+            {hasRoom ? null : ` ${t('There isn’t room for all of it.')}`}
           </p>
         </div>
-        <AddButton label={t('Add all')} variant="secondary" isAdded={missing.length === 0} onClick={onAddAll} />
+        {hasRoom ? (
+          <AddButton label={t('Add all')} variant="secondary" isAdded={missing.length === 0} onClick={onAddAll} />
+        ) : null}
       </div>
       {children}
     </Card>

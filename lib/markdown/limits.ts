@@ -1,6 +1,7 @@
 import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
+export const maxLength = 40_000
 const maxDepth = 24
 // The limit on a text's estimated parser steps; 4 million take up to 0.4 s. The estimate grows with the number of
 // punctuation characters times the number of searches for matching markup.
@@ -18,6 +19,9 @@ const punctuation = /[!-/:-@[-`{-~\n]/g
 const searchStart = /[[\]]|([*_~`])\1*/g
 // An empty line ends a block. So does a bullet that is not indented, because it can interrupt any other block.
 const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
+
+/** The limit counts code points, as the schemas do. The first test spares short texts the counting. */
+export const isTooLong = (text: string): boolean => text.length > maxLength && [...text].length > maxLength
 
 /**
  * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can

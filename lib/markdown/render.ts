@@ -12,15 +12,13 @@ import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
+import { hasTooManyNodes, isTooLong, isTooSlowToParse, maxLength } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { urlEndMark, withUrlEndsMarked } from './urls.ts'
 import { linkify } from './wiki.ts'
 
 /** Markdown source and its sanitized tree, which pages render as React elements. */
 export type Rendered = { markdown: string; tree: Root }
-
-const maxLength = 40_000
 
 /** The sanitizer must not prefix ids (`clobber`): they already have our prefix, and footnote links point to them. */
 export const sanitizeSchema: Schema = {
@@ -77,8 +75,7 @@ export function renderWithProcessor(
   kind: TextKind,
 ): Result<Rendered> {
   const text = withPlainSpacesAfterHashes(markdown.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n'))
-  // The limit counts code points, as the schemas do. The first test spares short texts the counting.
-  if (text.length > maxLength && [...text].length > maxLength)
+  if (isTooLong(text))
     return fail(
       'invalid',
       'text-too-long',

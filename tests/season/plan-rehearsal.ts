@@ -27,6 +27,7 @@ const discussion = (name: string, takeaway: string, rating: number) =>
     board.command(organizerName, { type: 'set-phase', phase: 'closed' }),
     board.rate(name, rating),
     board.publishDraft,
+    board.expectAllTaken,
   )
 
 const rehearsal = inOrder(

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert'
 import { publishNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { db } from '#lib/db/client'
@@ -70,6 +71,16 @@ export const publishDraft = stepOf(organizerName, 'publishes the draft', async (
   for (const { text } of wordsIn(world, markdown)) for (const texts of [saved, published]) texts.add(text)
 
   return publishNotes(world.organizer, event.id, { markdown, revision })
+})
+
+/** The notes remember exactly what the board has now, and so nothing of a rehearsal. */
+export const expectAllTaken = stepOf(organizerName, 'has taken the whole board into the notes', async ({ event }) => {
+  const { takenIds } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
+  const where = { boardId: event.id }
+  const items = [...(await db().topic.findMany({ where })), ...(await db().line.findMany({ where }))]
+
+  deepStrictEqual(new Set(takenIds), new Set(items.map(({ id }) => id)))
+  return ok(null)
 })
 
 export const unpublish = stepOf(organizerName, 'unpublishes the notes', ({ world, event }) => {

@@ -22,10 +22,10 @@ import { paths } from '#lib/paths'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { storedSlug } from '#lib/text/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
-import { readBoardOffers } from './queries-board-offers.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
+import { readBoardOffers } from './store-taken-items.ts'
 import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, topicTitlesOf } from './view.ts'
 
 /** The notes of an event; null if there are none that the actor may read. */
@@ -107,7 +107,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     },
     mayPublish: mayPublishNotes(actor),
     hiddenWords,
-    missing: notes && onBoard ? await readBoardOffers(db(), event, notes.markdown, onBoard) : [],
+    missing: notes && onBoard ? await readBoardOffers(db(), event.id, notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
     waitsForBoard: waitsForBoard(start),
     mayCloseBoard: waitsForBoard(start) && mayEditNotes(actor, meeting),

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { EventMode } from '#domains/events/schema'
-import type { BoardNotes, Confidentiality, DraftTopic } from '#domains/notes/text/rules'
+import type { BoardNotes, Confidentiality, DraftLine, DraftTopic } from '#domains/notes/text/rules'
 import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#domains/notes/topics/store'
 import type { Tx } from '#lib/db/client'
@@ -49,7 +49,7 @@ export type EventWithNotes = {
 }
 
 function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
-  const { photos, recordingUrl, slidesUrl, came, tree, takenBack: _takenBack, ...notes } = row
+  const { photos, recordingUrl, slidesUrl, came, tree, takenBack: _takenBack, takenIds: _takenIds, ...notes } = row
   const extras = { photos: photos as NotesExtras['photos'], recordingUrl, slidesUrl, came }
   return { ...notes, tree: tree as unknown as Root, extras }
 }
@@ -100,7 +100,7 @@ const draftColumns = {
   ...{ table: true, dropped: true, takenBack: true },
   lines: {
     where: { hidden: false, removed: false },
-    select: { kind: true, text: true, position: true, ownerId: true, due: true },
+    select: { id: true, kind: true, text: true, position: true, ownerId: true, due: true },
   },
   votes: { select: { votes: true } },
 } as const satisfies Prisma.TopicSelect
@@ -145,26 +145,25 @@ function toDraftTopic(
 ): DraftTopic {
   const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
   return {
+    id: row.id,
     title: row.title,
     questions: [row, ...merged].map(({ details }) => details).filter(Boolean),
     votes: row.votes.reduce((sum, { votes }) => sum + votes, row.paperVotes),
     spentMs: row.spentMs,
     discussedOrder: row.discussedOrder,
     ...(row.table !== null && { table: row.table, tableName: tableNames[row.table - 1] }),
-    lines: lines.map(({ kind, text, ownerId, due }) => {
+    lines: lines.map(({ id, kind, text, ownerId, due }) => {
       const owner = names.get(ownerId ?? '')
-      return { kind, text, ...(owner && { owner }), ...(due && { due: due.toISOString().slice(0, 10) }) }
+      return { id, kind, text, ...(owner && { owner }), ...(due && { due: due.toISOString().slice(0, 10) }) }
     }),
-    ...(merged.length > 0 && { merged: merged.map(({ title }) => title) }),
+    ...(merged.length > 0 && { merged: merged.map(({ title }) => title), mergedIds: merged.map(({ id }) => id) }),
   }
 }
 
 /** The takeaways of a board's closing round, oldest first, without hidden ones. */
-async function readClosingTakeaways(tx: Tx, boardId: string): Promise<string[]> {
+async function readClosingTakeaways(tx: Tx, boardId: string): Promise<DraftLine[]> {
   const where = { boardId, topicId: null, hidden: false, removed: false }
-  return (await tx.line.findMany({ where, select: { text: true }, orderBy: { position: 'asc' } })).map(
-    ({ text }) => text,
-  )
+  return tx.line.findMany({ where, select: { id: true, kind: true, text: true }, orderBy: { position: 'asc' } })
 }
 
 /** The titles, details, notes and names that a moderator has hidden. A name is spared nowhere. */
@@ -242,9 +241,9 @@ export async function createManyNotes(
   const made = await tx.$queryRaw<{ eventId: string }[]>`
     WITH made AS (
       INSERT INTO "Notes" ("eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
-        "fromBoard", "revision", "updatedAt", "feedId")
+        "fromBoard", "revision", "updatedAt", "feedId", "takenIds")
       SELECT "eventId", "markdown", "tree", "photos", "recordingUrl", "slidesUrl", "came", "status", "publishedAt",
-        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp()), gen_random_uuid()
+        "fromBoard", "revision", coalesce("updatedAt", clock_timestamp()), gen_random_uuid(), '{}'
         FROM jsonb_populate_recordset(NULL::"Notes", ${JSON.stringify(notes)}::jsonb)
       ON CONFLICT DO NOTHING RETURNING "eventId"
     ), topics AS (

@@ -49,29 +49,6 @@ export async function readGeneratedNotesDrafts(tx: Tx, notesId: string): Promise
   return rows.map(({ markdown }) => markdown)
 }
 
-/** The last draft that was generated from the board. An empty one, as of a reopened board, counts only if there is no other. */
-async function findLastGeneratedDraft(tx: Tx, notesId: string): Promise<{ id: string; revision: number } | null> {
-  const [draft = null] = await tx.$queryRaw<{ id: string; revision: number }[]>`
-    SELECT "id", "revision" FROM "TextVersion" WHERE "notesId" = ${notesId}::uuid AND "fromBoard"
-     ORDER BY "markdown" = '', "revision" DESC LIMIT 1`
-  return draft
-}
-
-/**
- * The board's last draft and every text that was saved after it. Notes that were imported before their event never had a
- * draft. Otherwise a missing draft is lost, as after the import of an export, and the result is null.
- */
-export async function readTextsSinceLastDraft(tx: Tx, notesId: string, eventStart: Date): Promise<string[] | null> {
-  const draft = await findLastGeneratedDraft(tx, notesId)
-  const versions = await tx.textVersion.findMany({
-    where: { notesId, formId: null, revision: { gte: draft?.revision ?? 0 } },
-    select: { markdown: true, savedAt: true },
-  })
-
-  const isComplete = draft !== null || versions.some(({ savedAt }) => savedAt < eventStart)
-  return isComplete ? versions.map(({ markdown }) => markdown) : null
-}
-
 /** Adds a version for each of these new texts. For existing texts, use `saveVersion`. */
 export async function createVersions(
   tx: Tx,
@@ -95,10 +72,7 @@ export async function saveVersion(
   const latest = await readTextAtRevision(tx, owner)
   if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
-
-  // The board's last draft stays, since it shows what editors have cut.
-  const draft = owner.notesId && (await findLastGeneratedDraft(tx, owner.notesId))
-  await pruneOldTextVersions(tx, { ...owner, formId: null, ...(draft && { id: { not: draft.id } }) }, maxVersions)
+  await pruneOldTextVersions(tx, { ...owner, formId: null }, maxVersions)
 }
 
 /**

@@ -158,5 +158,19 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await page.getByRole('button', { name: /^Add ?: A late thought/ }).click()
     await expect(text).toHaveValue(/A late thought/)
   })
+
+  await test.step('what is added and cut before a save stays cut', async () => {
+    const typed = await page.locator('[name="markdown"]').inputValue()
+    await page.getByLabel('Notes', { exact: true }).fill(typed.replace('- An even later thought', ''))
+    await expect(page.getByText('More from the board')).toBeHidden()
+
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await expect
+      .poll(async () => (await page.request.get(`/api/organize/events/${id}/notes`)).text())
+      .toContain('A late thought')
+    await page.reload()
+    await expect(page.getByText('Left out')).toBeVisible()
+    await expect(page.getByText('More from the board')).toBeHidden()
+  })
   await Promise.all([phone.context().close(), ...others.map((one) => one.dispose())])
 })

@@ -117,7 +117,9 @@ it('warns of a name that was hidden after someone saved it', async () => {
 it('offers what the board has to notes that were saved before it closed, and emails no claim of a draft', async () => {
   const meeting = await aRunningMeeting()
   const { eventId, close, save, organizerActor: organizer, draft } = meeting
-  await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, fromBoard: true } })
+  await db().notes.create({
+    data: { eventId, markdown: '', tree: { type: 'root', children: [] }, fromBoard: true, takenIds: [] },
+  })
   await save('Twelve people came.')
   expect((await organizer()).missing).toEqual([])
   await close()

@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest'
+import { autosaveText } from '#domains/notes/editing/autosave-and-history'
+import { saveNotes } from '#domains/notes/editing/commands'
+import { upsertManyNotes } from '#domains/notes/editing/commands-with-history'
+import { autosaveBody } from '#domains/notes/editing/rules'
 import { newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { textOfMissingItem } from '#domains/notes/text/rules-missing-board-items'
-import { db } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { outbox } from '#tests/integration/support/mails'
+import { valued } from '#tests/support/community/factories'
 import { aRunningMeeting } from './drafted-meeting.ts'
 
 const secret = 'Our office closes in May.'
@@ -68,7 +74,7 @@ it('emails “Add to the notes” to both editors, but only about new items', as
   expect(await reminders()).toHaveLength(2)
 })
 
-it('keeps the board’s draft when older versions are pruned', async () => {
+it('knows what was cut when older versions are pruned', async () => {
   const { eventId: notesId, offers, addTakeaway, draft, save } = await afterACut()
   const later = Array.from({ length: 110 }, () => ({ id: newId(), notesId, revision: 1, markdown: 'An edit' }))
   await db().textVersion.createMany({ data: later })
@@ -76,7 +82,7 @@ it('keeps the board’s draft when older versions are pruned', async () => {
   await save(`${await draft()}\n\nThe last edit`)
   await addTakeaway('Book it early')
 
-  expect(await db().textVersion.count()).toBe(101)
+  expect(await db().textVersion.count()).toBe(100)
   expect(await offers()).toEqual({ fresh: ['Book it early'], leftOut: [secret] })
 })
 
@@ -91,13 +97,43 @@ it('knows what was cut from a draft that reopening the board had emptied meanwhi
   expect((await organizerActor()).missing).toMatchObject([{ line: { text: 'Book the room' }, wasInNotes: true }])
 })
 
-it('calls nothing new if the draft is lost, as after an import, unless the notes are older than the event', async () => {
-  const { offers, addTakeaway } = await afterACut()
+it.each(['autosave', 'save'])('remembers what was added and cut before one %s, and no other id', async (route) => {
+  const { eventId, organizer, offers, addTakeaway, notes } = await afterACut()
+  for (const text of ['Too frank', 'Book it early']) await addTakeaway(text)
+  const { id } = await db().line.findFirstOrThrow({ where: { text: 'Too frank' } })
+  const before = await notes()
+  const input = autosaveBody.parse({ ...before, formId: newId(), addedIds: `${id} ${newId()} nonsense` })
+
+  if (route === 'save') valued(await saveNotes(organizer, eventId, input))
+  else valued(await autosaveText(organizer, { textKind: 'notes', textId: eventId }, input))
+
+  expect(await offers()).toEqual({ fresh: ['Book it early'], leftOut: [secret, 'Too frank'] })
+  expect((await notes()).takenIds.toSorted()).toEqual([...before.takenIds, id].toSorted())
+})
+
+it('remembers what an imported text has', async () => {
+  const { eventId, rooms, notes } = await aRunningMeeting()
+  const text = renderMarkdownOrThrow('## Rooms')
+
+  await transaction((tx) => upsertManyNotes(tx, [{ eventId, text, publishedAt: null }]))
+
+  expect((await notes()).takenIds).toEqual([rooms])
+})
+
+it('calls nothing new in notes without the list, until a save makes one', async () => {
+  const { offers, addTakeaway, save, draft } = await afterACut()
+  await db().$executeRaw`UPDATE "Notes" SET "takenIds" = NULL`
+  expect(await offers()).toEqual({ fresh: [], leftOut: [secret] })
+
+  await save(await draft())
   await addTakeaway('Book it early')
+  expect(await offers()).toEqual({ fresh: ['Book it early'], leftOut: [secret] })
+})
 
-  await db().textVersion.deleteMany({ where: { fromBoard: true } })
-  expect((await offers()).fresh).toEqual([])
+it('calls everything new in notes without the list before their event', async () => {
+  const { offers } = await afterACut()
+  await db().$executeRaw`UPDATE "Notes" SET "takenIds" = NULL`
+  await db().event.updateMany({ data: { startsAt: new Date('2099-01-01'), endsAt: new Date('2099-01-02') } })
 
-  await db().textVersion.updateMany({ data: { savedAt: new Date(0) } })
-  expect((await offers()).leftOut).toEqual([])
+  expect(await offers()).toEqual({ fresh: [secret], leftOut: [] })
 })

@@ -123,6 +123,29 @@ describe('the draft of the notes', () => {
     ])
   })
 
+  it('then drops plain notes from the end, only as many as needed', () => {
+    const linesOf = (name: string): DraftTopic['lines'] => [
+      ...[1, 2].map((at) => ({ kind: 'note' as const, text: `${name}${at} ${'x'.repeat(200)}` })),
+      { kind: 'takeaway', text: `${name}9` },
+    ]
+    const topics = [
+      aTopic({ lines: linesOf('C') }),
+      aTopic({ votes: 2, lines: linesOf('B') }),
+      aTopic({ discussedOrder: 1, lines: linesOf('A') }),
+    ]
+    const within = (longest: number) =>
+      buildNotesDraftMarkdown(topics, { longest, links: true }, ['Z9'])
+        .match(/[A-Z]\d|more/g)
+        ?.join(' ')
+
+    expect([1_500, 1_300, 850, 200].map(within)).toEqual([
+      'A1 A2 A9 Z9 B1 B2 B9 C1 C2 C9',
+      'A1 A2 A9 Z9 B1 B2 B9 C1 C9 more',
+      'A1 A2 A9 Z9 B1 B9 C9 more',
+      'A9 Z9 B9 C9 more',
+    ])
+  })
+
   it('is empty without topics', () => {
     expect(buildNotesDraftMarkdown([])).toBe('')
   })

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { findActionItems } from '#domains/notes/action-items/rules'
 import { buildWithdrawnLineFilters } from '#domains/notes/editing/rules'
-import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
+import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic } from '#domains/notes/text/rules'
 import { withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 import { topicSectionsOf } from '#domains/notes/topics/rules'
 import { takeawaysOf } from '#domains/notes/topics/view'
@@ -21,12 +21,12 @@ const discussed: DraftTopic = {
   ],
 }
 const left: DraftTopic = { title: 'Γάμμα', votes: 1, spentMs: 0, discussedOrder: null, lines: [] }
-const board = { topics: [discussed, left], closing: ['τέλος'] }
+const board = { topics: [discussed, left], closing: [{ kind: 'takeaway' as const, text: 'τέλος' }] }
 const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 
 function draftIn(language: Language): string {
   setSiteLanguage(language)
-  return buildNotesDraftMarkdown(board.topics, undefined, board.closing)
+  return buildNotesDraftMarkdown(board.topics, undefined, closingTextsOf(board))
 }
 
 it.each([

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, defaultDraftStyle } from '#domains/notes/text/rules'
+import {
+  type BoardNotes,
+  buildNotesDraftMarkdown,
+  closingTextsOf,
+  type DraftLine,
+  defaultDraftStyle,
+} from '#domains/notes/text/rules'
 import { missingBoardItems, textOfMissingItem, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 
 const lines: DraftLine[] = [
@@ -18,9 +24,12 @@ const board: BoardNotes = {
     { title: '# Clocks', votes: 1, spentMs: 1, discussedOrder: 2, table: 2, lines: [] },
     { title: 'Raft', votes: 5, spentMs: 600_000, discussedOrder: 1, questions: ['How?'], merged: ['Zab'], lines },
   ],
-  closing: ['A good hour', '時計はずれる'],
+  closing: [
+    { kind: 'takeaway' as const, text: 'A good hour' },
+    { kind: 'takeaway' as const, text: '時計はずれる' },
+  ],
 }
-const draft = buildNotesDraftMarkdown(board.topics, defaultDraftStyle, board.closing).trim()
+const draft = buildNotesDraftMarkdown(board.topics, defaultDraftStyle, closingTextsOf(board)).trim()
 const missing = (markdown: string) => missingBoardItems(markdown, board).map(textOfMissingItem)
 const added = (markdown: string, ...texts: string[]) =>
   withMissingItems(
@@ -63,7 +72,11 @@ it('no longer offers what was added, whatever it says, and keeps every line of t
     ...{ title: words, votes: fc.nat(3), spentMs: fc.nat(), discussedOrder: fc.option(fc.nat(3), { freq: 2 }) },
     lines: fc.array(line, { maxLength: 3 }),
   })
-  const anyBoard = fc.record({ topics: fc.array(topic, { maxLength: 3 }), closing: fc.array(words, { maxLength: 2 }) })
+  const takeaway = words.map((text): DraftLine => ({ kind: 'takeaway', text }))
+  const anyBoard = fc.record({
+    topics: fc.array(topic, { maxLength: 3 }),
+    closing: fc.array(takeaway, { maxLength: 2 }),
+  })
   fc.assert(
     fc.property(anyBoard, fc.constantFrom('', 'Mine', draft), (other, notes) => {
       const after = withMissingItems(notes, missingBoardItems(notes, other))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findActionItems } from '#domains/notes/action-items/rules'
-import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
+import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic } from '#domains/notes/text/rules'
 import { missingBoardItems, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 import { takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
 import { topicTitlesOf } from '#domains/notes/view'
@@ -29,11 +29,14 @@ it.each(titles)('keeps a board’s topic “%s” a topic, and its notes notes',
 })
 
 it.each(titles)('adds what saved notes lack where a draft with the topic “%s” has it', (title) => {
-  const board = { topics: [topicOf('Tea', 1), topicOf(title, 2)], closing: ['Good hour'] }
+  const board = {
+    topics: [topicOf('Tea', 1), topicOf(title, 2)],
+    closing: [{ kind: 'takeaway' as const, text: 'Good hour' }],
+  }
   const saved = buildNotesDraftMarkdown([topicOf('Tea', 1)])
 
   expect(withMissingItems(saved, missingBoardItems(saved, board))).toBe(
-    buildNotesDraftMarkdown(board.topics, undefined, board.closing),
+    buildNotesDraftMarkdown(board.topics, undefined, closingTextsOf(board)),
   )
 })
 

@@ -11,6 +11,7 @@ const emptyDraft = {
   markdown: '',
   tree: { type: 'root', children: [] },
   takenBack: [],
+  takenIds: [],
   photos: [],
   recordingUrl: null,
   slidesUrl: null,

@@ -4,6 +4,7 @@ import { correctedInstantsOf } from '#domains/events/rules-corrected-times'
 import { isReminderDue, reminders } from '#domains/events/rules-reminders'
 import { isPublicEvent } from '#domains/events/rules-status'
 import type { Lists, RecordOf } from '#domains/export/community/schema'
+import { fillInTakenItems } from '#domains/notes/store-taken-items'
 import { syncNotesTopics } from '#domains/notes/topics/store'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { newId, newShortCode } from '#lib/ids'
@@ -50,6 +51,10 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await requestNotesAfterNo(tx, eventsWithNotesToCome(lists, now))
   await markEventsAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
+  await fillInTakenItems(
+    tx,
+    lists.notes.map(({ eventId }) => eventId),
+  )
   await restorePrivacySettings(tx, lists.boards)
   await restoreExtraTime(tx, lists.events)
   if (lists.events.some(hasOutdatedInstants)) await enqueueJob(tx, 'correct-times', {}, { key: 'correct-times' })

@@ -1,5 +1,6 @@
 import type { Root } from 'hast'
 import { readBoardNotes, readModeratorHiddenTexts } from '#domains/notes/store'
+import { markItemsTaken } from '#domains/notes/store-taken-items'
 import { addLinksToLibraryEntries } from '#domains/notes/topics/queries-library-links'
 import { mayEditLibrary } from '#domains/resources/library/policy'
 import { readEntry } from '#domains/resources/library/store-library-pages'
@@ -55,7 +56,10 @@ async function storeAutosave(
     if (!text.ok) return text
     const { owner, editorId: authorId, saved } = text.value
     if (!owner) return fail('invalid', 'no-autosave', t('Only notes and library pages are saved as you type.'))
-    const { formId, markdown, revision } = input
+
+    const { formId, markdown, revision, addedIds } = input
+    if (owner.notesId && addedIds) await markItemsTaken(tx, owner.notesId, addedIds)
+
     await deleteAutosaves(tx, authorId, input)
     if (markdown !== saved.trim())
       await createAutosave(tx, owner, {

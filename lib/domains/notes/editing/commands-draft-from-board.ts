@@ -1,9 +1,9 @@
 import { listModeratorEmails } from '#domains/events/store'
 import { enqueueMails } from '#domains/mail/outbox'
-import { readBoardOffers } from '#domains/notes/queries-board-offers'
 import * as store from '#domains/notes/store'
-import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#domains/notes/text/rules'
-import { newOffersOf } from '#domains/notes/text/rules-board-offers'
+import { markItemsTaken, readBoardOffers } from '#domains/notes/store-taken-items'
+import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic, defaultDraftStyle } from '#domains/notes/text/rules'
+import { idsOfItemsIn, newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { deleteVersionsUnlessBeingEdited, saveVersion } from '#domains/site/store-text-versions'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -21,7 +21,7 @@ export async function draftNotesFromBoard(boardId: string): Promise<void> {
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
 
     const { markdown } = meeting.notes
-    const offers = await readBoardOffers(tx, meeting.event, markdown, board)
+    const offers = await readBoardOffers(tx, boardId, markdown, board)
     if (newOffersOf(markdown, offers).length > 0) await emailNotesReviewRequest(tx, meeting, board, true)
   })
 }
@@ -117,9 +117,13 @@ export async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: 
   const done = (written: DraftRefresh['written']) => ({ meeting, board, written })
   const before = meeting?.notes
   if (before ? !before.fromBoard : !board && !startedByEditor) return done(null)
-  const draft = renderDraft(board?.topics ?? [], board?.closing)
-  if (!before)
-    return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, startedByEditor)
+
+  const draft = board ? renderDraft(board.topics, closingTextsOf(board)) : renderDraft([])
+  if (!before && !(await store.createNotes(tx, eventId, draft))) return regenerateDraft(tx, eventId, startedByEditor)
+
+  if (board) await markItemsTaken(tx, eventId, idsOfItemsIn(draft.markdown, board))
+  if (!before) return done('first')
+
   if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await readDatabaseTime(tx)))) return done(null)
   // Keep the previous draft as a version: someone may be editing it, and merging their changes needs it as the base.
   await saveVersion(tx, versionOwnerOf(eventId), before, null)

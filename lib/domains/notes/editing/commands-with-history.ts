@@ -1,5 +1,6 @@
 import { lockUpcomingEvents } from '#domains/events/store'
 import * as store from '#domains/notes/store'
+import { markItemsInTextTaken } from '#domains/notes/store-taken-items'
 import { checkMayPublishNotes } from '#domains/notes/text/rules'
 import { createVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -18,6 +19,10 @@ export async function updateNotesWithHistory(
   authorId: string | null,
 ): Promise<boolean> {
   if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
+
+  // The old text counts too: it can be older than the list, or than an item with the same words.
+  await markItemsInTextTaken(tx, eventId, `${before.markdown}\n${change.text.markdown}`)
+
   const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
   await saveVersion(tx, versionOwnerOf(eventId), after, authorId)
@@ -42,6 +47,11 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
   const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))
   const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionOwnerOf(eventId), markdown, ...saved }))
   await createVersions(tx, versions, null)
+
+  const boards = await tx.board.findMany({ where: { id: { in: [...made] } }, select: { id: true } })
+  const withBoard = fresh.filter(({ eventId }) => boards.some(({ id }) => id === eventId))
+  for (const { eventId, text } of withBoard) await markItemsInTextTaken(tx, eventId, text.markdown)
+
   for (const { eventId, ...notes } of existing) {
     await store.lockNotes(tx, eventId)
     const before = (await store.readEventWithNotes(tx, { id: eventId }))?.notes

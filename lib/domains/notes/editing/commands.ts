@@ -7,6 +7,7 @@ import { mayEditNotes, mayPublishNotes } from '#domains/notes/policy'
 import { checkMayEditNotes } from '#domains/notes/queries-edit-permission'
 import type { NotesInput } from '#domains/notes/schema'
 import * as store from '#domains/notes/store'
+import { markItemsTaken } from '#domains/notes/store-taken-items'
 import { checkMayPublishNotes, checkMayStartNotes } from '#domains/notes/text/rules'
 import type { NotesExtras, NotesStatus } from '#domains/notes/view'
 import { readPictureSizes } from '#domains/site/pictures/store'
@@ -165,6 +166,7 @@ async function saveNotesWithIntent(
     const isSaved = await updateNotesWithHistory(tx, eventId, notes, change.value, authorId)
     if (!isSaved) return editConflict(t('Someone else just saved these notes.'))
 
+    if (input.addedIds) await markItemsTaken(tx, eventId, input.addedIds)
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
 
     // On every save, since some recipients may not have the notes yet, such as after an import.

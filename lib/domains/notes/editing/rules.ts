@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { type BoardNotes, buildNotesDraftMarkdown } from '#domains/notes/text/rules'
+import { addedIds } from '#domains/notes/schema'
+import { type BoardNotes, buildNotesDraftMarkdown, closingTextsOf } from '#domains/notes/text/rules'
 import {
   dueSuffix,
   factsLine,
@@ -37,7 +38,7 @@ const comparableLines = (texts: readonly string[]) =>
 
 /** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
 export function buildWithdrawnLineFilters(
-  { topics, closing }: BoardNotes,
+  board: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly Phrase[]; saved: string },
 ): WithdrawnLineFilters {
   // Generate the current draft twice: with every topic marked as discussed, and with none. The two are formatted
@@ -45,9 +46,9 @@ export function buildWithdrawnLineFilters(
   // `spentMs`, its notes don't make a topic count as reached.
   const now = [1, null].map((discussedOrder) =>
     buildNotesDraftMarkdown(
-      topics.map((topic) => ({ ...topic, discussedOrder, spentMs: 0 })),
+      board.topics.map((topic) => ({ ...topic, discussedOrder, spentMs: 0 })),
       { longest: Number.POSITIVE_INFINITY, links: true },
-      closing,
+      closingTextsOf(board),
     ),
   )
   const [current, drafted] = [comparableLines([saved, ...now, ...headings, '']), comparableLines(drafts)]
@@ -75,5 +76,10 @@ export const linkNameBody = z.object({ typed: prose(tField('The name'), 140, 'on
 
 export const autosaveIds = z.object({ formId: id, resumedId: optional(id) })
 
-export const autosaveBody = z.object({ ...markdownBody.shape, ...autosaveIds.shape, revision: revisionNumber })
+export const autosaveBody = z.object({
+  ...markdownBody.shape,
+  ...autosaveIds.shape,
+  revision: revisionNumber,
+  addedIds,
+})
 export type AutosaveInput = z.output<typeof autosaveBody>

@@ -1,40 +1,77 @@
+import { isTooLong, isTooSlowToParse } from '#lib/markdown/limits'
 import type { BoardNotes } from './rules.ts'
-import { hasTopic, type MissingItem, makeItemInNotesTest, missingBoardItems } from './rules-missing-board-items.ts'
+import { makeTopicFinder, type SoughtTopic } from './rules-find-in-notes.ts'
+import {
+  boardItemsOf,
+  type MissingItem,
+  makeItemInNotesTest,
+  missingBoardItems,
+  withMissingItems,
+} from './rules-missing-board-items.ts'
+import { normalizeForMatching } from './rules-text-matching.ts'
 
 // Which of the board's items that the notes lack are new, and which were left out by an editor.
 
-/** A missing item, and whether an earlier text of the notes had it, or its topic. */
+/** A missing item, and whether the notes once took it, or its topic. */
 export type BoardOffer = MissingItem & { wasInNotes: boolean; topicWasInNotes: boolean }
 
-/** @param earlierTexts - the board's last draft and the later versions. Null if they are lost: any item may then have been cut. */
-export function boardOffersOf(
-  markdown: string,
-  board: BoardNotes,
-  earlierTexts: readonly string[] | null,
-): BoardOffer[] {
-  const missing = missingBoardItems(markdown, board)
-  if (!earlierTexts) return missing.map((item) => ({ ...item, wasInNotes: true, topicWasInNotes: true }))
+export const idOfItem = ({ topic, line }: MissingItem): string => (line ?? topic)?.id ?? ''
 
-  // Versions share most of their lines.
-  const earlierLines = new Set(earlierTexts.flatMap((text) => text.split('\n')))
-  const had = makeItemInNotesTest([...earlierLines].join('\n'))
+/** A topic brings along those that were merged into it. */
+const idsOfTopic = (topic: SoughtTopic | null) => (topic?.id ? [topic.id, ...(topic.mergedIds ?? [])] : [])
 
-  // A topic may have another title by now, so its notes count too.
-  const earlierTopics = board.topics.filter((topic) => [null, ...topic.lines].some((line) => had({ topic, line })))
-  const earlierTitles = new Set(earlierTopics.map(({ title }) => title))
+/** Adding an item also adds its topic. */
+export const idsAddedWith = (item: MissingItem): string[] => [idOfItem(item), ...idsOfTopic(item.topic)]
 
-  return missing.map((item) => ({
+export function idsOfItemsIn(markdown: string, board: BoardNotes): string[] {
+  return boardItemsOf(board)
+    .filter(makeItemInNotesTest(markdown))
+    .flatMap(({ topic, line }) => (line ? (line.id ?? []) : idsOfTopic(topic)))
+}
+
+/** Gives the taken topics their clues. A text that two topics have, such as "Agreed", is a clue to neither. */
+function topicsWithClues({ topics }: BoardNotes, taken: ReadonlySet<string>): SoughtTopic[] {
+  const boardTitles = topics.map(({ title }) => normalizeForMatching(title))
+  const allTexts = topics.flatMap(({ lines }) => [...new Set(lines.map(({ text }) => normalizeForMatching(text)))])
+  const counts = new Map<string, number>()
+  for (const text of allTexts) counts.set(text, (counts.get(text) ?? 0) + 1)
+  const isClue = (text: string) => counts.get(normalizeForMatching(text)) === 1
+
+  return topics.map((topic) => {
+    const texts = topic.lines.map(({ text }) => text).filter(isClue)
+    return taken.has(topic.id ?? '') ? { ...topic, clues: { texts, boardTitles } } : topic
+  })
+}
+
+export function boardOffersOf(markdown: string, board: BoardNotes, taken: ReadonlySet<string>): BoardOffer[] {
+  return missingBoardItems(markdown, { ...board, topics: topicsWithClues(board, taken) }).map((item) => ({
     ...item,
-    wasInNotes: had(item),
-    topicWasInNotes: item.topic !== null && earlierTitles.has(item.topic.title),
+    wasInNotes: taken.has(idOfItem(item)),
+    topicWasInNotes: taken.has(item.topic?.id ?? ''),
   }))
 }
 
-/** The offers that no earlier text had, except those under a topic that was cut from `markdown`. */
-export function newOffersOf(markdown: string, offers: readonly BoardOffer[]): BoardOffer[] {
-  const lines = markdown.split('\n')
-  const isUnderCutTopic = ({ topic, topicWasInNotes }: BoardOffer) =>
-    topic && topicWasInNotes && !hasTopic(lines, topic)
+/**
+ * The offers that were never taken, except those under a topic that was cut from `markdown`.
+ * @param addedIds - what the open editor has taken since the offers were made
+ */
+export function newOffersOf(
+  markdown: string,
+  offers: readonly BoardOffer[],
+  addedIds: readonly string[] = [],
+): BoardOffer[] {
+  const added = new Set(addedIds)
+  const untaken = offers.filter((offer) => !offer.wasInNotes && !added.has(idOfItem(offer)))
+  const underTakenTopic = untaken.filter(({ topic, topicWasInNotes }) => topicWasInNotes || added.has(topic?.id ?? ''))
+  const takenTopics = new Set(underTakenTopic.map(({ topic }) => topic))
 
-  return offers.filter((offer) => !offer.wasInNotes && !isUnderCutTopic(offer))
+  const find = makeTopicFinder(markdown.split('\n'))
+  const cut = new Set([...takenTopics].filter((topic) => topic && !find(topic)))
+  return untaken.filter(({ topic }) => !cut.has(topic))
+}
+
+/** Whether the notes could still be saved with all these items. */
+export function hasRoomFor(markdown: string, items: readonly MissingItem[]): boolean {
+  const result = withMissingItems(markdown, items).trim()
+  return !isTooLong(result) && !isTooSlowToParse(result)
 }

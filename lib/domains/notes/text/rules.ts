@@ -12,6 +12,8 @@ import { draftCountOf, draftHeadingOf, draftWords, groupedLineKinds } from './ru
 
 /** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
 export type DraftLine = {
+  /** Only what was read from a stored board has ids. */
+  id?: string
   kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
   text: string
   owner?: string
@@ -23,6 +25,7 @@ export type DraftLine = {
  * `merged` has the titles of topics merged into it. `questions` has the details of all these topics, as Markdown.
  */
 export type DraftTopic = {
+  id?: string
   title: string
   votes: number | null
   spentMs: number
@@ -32,11 +35,14 @@ export type DraftTopic = {
   tableName?: string | undefined
   lines: readonly DraftLine[]
   merged?: readonly string[]
+  mergedIds?: readonly string[]
   questions?: readonly string[]
 }
 
 /** A board's content for the notes: its topics in the order proposed, and the takeaways of its closing round. */
-export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
+export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly DraftLine[] }
+
+export const closingTextsOf = ({ closing }: BoardNotes): string[] => closing.map(({ text }) => text)
 
 const truncationNotice = () => `*${t('There was more than fits here. The rest is on the board.')}*`
 
@@ -152,14 +158,12 @@ function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] 
 
 function undiscussedTopicBlocks(topics: readonly DraftTopic[], escapeText: Escaper, heading: string): string[] {
   if (topics.length === 0) return []
-  const items = topics
-    .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
-    .flatMap((topic) => [
-      `- ${[escapeText(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
-      ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText, '  ')),
-      ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, escapeText)}`] : []),
-      ...toListItems(topic.lines, escapeText, '  '),
-    ])
+  const items = topics.flatMap((topic) => [
+    `- ${[escapeText(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
+    ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText, '  ')),
+    ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, escapeText)}`] : []),
+    ...toListItems(topic.lines, escapeText, '  '),
+  ])
   return [`## ${heading}`, items.join('\n')]
 }
 
@@ -181,6 +185,49 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
   return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice()]
 }
 
+type SplitTopics = { reached: DraftTopic[]; left: DraftTopic[] }
+
+const isPlainNote = ({ kind }: DraftLine) => kind === 'note'
+
+/** Keeps the first `count` plain notes of a draft, and all its other items. */
+function withFirstNotes({ reached, left }: SplitTopics, count: number): SplitTopics {
+  let seen = 0
+  const shorten = (topic: DraftTopic) => ({
+    ...topic,
+    lines: topic.lines.filter((line) => !isPlainNote(line) || seen++ < count),
+  })
+  return { reached: reached.map(shorten), left: left.map(shorten) }
+}
+
+/** The largest count up to `most` that fits, by bisection. Zero must fit. */
+function largestCountThat(fits: (count: number) => boolean, most: number): number {
+  let low = 0
+  let high = most
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (fits(middle)) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
+/** A long draft loses the details of undiscussed topics, then all details, then its last plain notes, and only then its end. */
+function blocksWithin(longest: number, whole: SplitTopics, blocksOf: (topics: SplitTopics) => string[]): string[] {
+  const fits = (blocks: readonly string[]) => blocks.join('\n\n').length + 2 <= longest
+  const bare = { reached: withoutQuestions(whole.reached), left: withoutQuestions(whole.left) }
+  for (const topics of [whole, { ...whole, left: bare.left }, bare]) {
+    const blocks = blocksOf(topics)
+    if (fits(blocks)) return blocks
+  }
+
+  const withNotes = (count: number) => blocksOf(withFirstNotes(bare, count))
+  if (!fits(withNotes(0))) return truncateBlocks(withNotes(0), longest)
+
+  const notes = [...bare.reached, ...bare.left].flatMap(({ lines }) => lines.filter(isPlainNote))
+  const kept = largestCountThat((count) => fits(withNotes(count)), notes.length)
+  return [...withNotes(kept), truncationNotice()]
+}
+
 /**
  * `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics.
  * "0 votes" is only written with `zeroVotes`.
@@ -191,17 +238,18 @@ export type DraftStyle = { longest: number; links: boolean; left?: string; zeroV
 export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
 
 /**
- * The topics that get a heading, in order, and those that were not reached. A parked or returned topic with a heading
+ * The topics that get a heading and those that were not reached, in order. A parked or returned topic with a heading
  * follows the finished ones. It gets a `discussedOrder`, so that it keeps its heading when it is added without its notes.
  */
-export function splitByReached(topics: readonly DraftTopic[]): { reached: DraftTopic[]; left: DraftTopic[] } {
+export function splitByReached(topics: readonly DraftTopic[]): SplitTopics {
   const isReached = (topic: DraftTopic) => wasReached(topic, topic.lines.length > 0)
   const reached = topics
     .filter(isReached)
     .map((topic) => ({ ...topic, discussedOrder: placeInNotesOf(topic) }))
     .toSorted((a, b) => a.discussedOrder - b.discussedOrder)
+  const left = topics.filter((topic) => !isReached(topic)).toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
 
-  return { reached, left: topics.filter((topic) => !isReached(topic)) }
+  return { reached, left }
 }
 
 /**
@@ -216,19 +264,13 @@ export function buildNotesDraftMarkdown(
   closing: readonly string[] = [],
 ): string {
   const shown = style.zeroVotes ? topics : topics.map((topic) => ({ ...topic, votes: topic.votes || null }))
-  const { reached, left } = splitByReached(shown)
   const write = (asText: Escaper) => {
     const escapeText = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
-    const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
-      ...first.flatMap((topic) => discussedTopicBlocks(topic, escapeText)),
+    const blocks = blocksWithin(style.longest, splitByReached(shown), ({ reached, left }) => [
+      ...reached.flatMap((topic) => discussedTopicBlocks(topic, escapeText)),
       ...closingRoundBlocks(closing, escapeText),
-      ...undiscussedTopicBlocks(rest, escapeText, style.left ?? draftHeadingOf('notReached')),
-    ]
-    // Shorten a long draft by dropping the details of undiscussed topics, then all details, and only then notes.
-    const withQuestions = [blocksOf(reached, left), blocksOf(reached, withoutQuestions(left))]
-    const blocks =
-      withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
-      truncateBlocks(blocksOf(withoutQuestions(reached), withoutQuestions(left)), style.longest)
+      ...undiscussedTopicBlocks(left, escapeText, style.left ?? draftHeadingOf('notReached')),
+    ])
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)

@@ -71,6 +71,7 @@ it('keeps a saved draft and unsaved changes whole in Versions, and drafts afresh
 
   await send(startOver)
   expect(await db().notesTopic.count()).toBe(0)
+  expect(await db().notes.findFirst()).toMatchObject({ takenIds: [] })
   const fresh = await close()
 
   expect(fresh).toMatchObject({ markdown: '## Not reached\n\n- Tea\n- Naps\n', came: null })

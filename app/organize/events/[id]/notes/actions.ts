@@ -27,7 +27,7 @@ import {
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { getNotesForEditor } from '#domains/notes/queries'
-import { notesBody, notesIntent } from '#domains/notes/schema'
+import { notesForm, notesIntent } from '#domains/notes/schema'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
@@ -69,7 +69,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
 
 /** Checks the form, and runs the command of its button. Returns why that failed, or null. */
 async function trySaving(eventId: string, intent: keyof typeof commands, values: FormValues): Promise<Failure | null> {
-  const input = parse(notesBody, {
+  const input = parse(notesForm, {
     ...values,
     board: changedPrivacySettings(values, intent !== 'draft'),
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),

@@ -1,0 +1,41 @@
+import type { BoardNotes } from '#domains/notes/text/rules'
+import { type BoardOffer, boardOffersOf, idsOfItemsIn } from '#domains/notes/text/rules-board-offers'
+import type { Tx } from '#lib/db/client'
+import { readBoardNotes } from './store.ts'
+
+// The notes remember which of the board's items they have taken, so that what an editor has cut isn't offered as new.
+
+/** The items of a closed board that its saved notes lack. */
+export async function readBoardOffers(
+  tx: Tx,
+  eventId: string,
+  markdown: string,
+  board: BoardNotes,
+): Promise<BoardOffer[]> {
+  const [notes] = await tx.$queryRaw<{ ids: string[] }[]>`
+    SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n WHERE "eventId" = ${eventId}::uuid`
+  return boardOffersOf(markdown, board, new Set(notes?.ids))
+}
+
+/** Adds to the list, and ignores ids that the board doesn't have. */
+export async function markItemsTaken(tx: Tx, eventId: string, ids: readonly string[]): Promise<void> {
+  // Any update of notes empties the page cache, and each autosave repeats its ids.
+  const isKnown = (await tx.notes.count({ where: { eventId, takenIds: { hasEvery: [...ids] } } })) > 0
+  if (isKnown) return
+
+  await tx.$executeRaw`
+    UPDATE "Notes" n SET "takenIds" = ARRAY(
+      SELECT unnest(notes_taken_ids(n))
+      UNION (SELECT unnest(${ids}::uuid[]) INTERSECT SELECT unnest(board_item_ids(n."eventId"))))
+     WHERE "eventId" = ${eventId}::uuid`
+}
+
+export async function markItemsInTextTaken(tx: Tx, eventId: string, markdown: string): Promise<void> {
+  const board = await readBoardNotes(tx, eventId)
+  await markItemsTaken(tx, eventId, board ? idsOfItemsIn(markdown, board) : [])
+}
+
+/** Gives a list to notes without one, such as an export's, so that what their boards get from now on is new. */
+export async function fillInTakenItems(tx: Tx, eventIds: readonly string[]): Promise<void> {
+  await tx.$executeRaw`UPDATE "Notes" n SET "takenIds" = notes_taken_ids(n) WHERE "eventId" = ANY(${eventIds}::uuid[])`
+}
