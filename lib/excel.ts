@@ -6,6 +6,9 @@ import writeExcelFile from 'write-excel-file/node'
 /** Removes what XML forbids, and escapes text such as `_x000D_`, which Excel would read as a character code. */
 function escapeCellText(text: string): string {
   const valid = text.replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '')
+  // write-excel-file looks texts up in a plain object, where it finds "constructor" and the like.
+  if (valid in {}) return `_x00${valid.charCodeAt(0).toString(16).toUpperCase()}_${valid.slice(1)}`
+
   return valid.replace(/_(?=x[0-9A-Fa-f]{4}_)/g, '_x005F_')
 }
 

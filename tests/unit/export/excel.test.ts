@@ -1,4 +1,5 @@
 import { inflateRawSync } from 'node:zlib'
+import readExcelFile from 'read-excel-file/node'
 import { expect, it } from 'vitest'
 import { toExcel } from '#lib/excel'
 
@@ -40,4 +41,16 @@ it('writes a workbook in which text stays text, and numbers are numbers', async 
 it('leaves out characters that would make the file unreadable', async () => {
   const workbook = await toExcel([{ name: 'A\u0000\u001b\ud800b😀' }], ['name'], 'Guests')
   expect(cellsOf(workbook).A2).toBe('"Ab😀"')
+})
+
+it('keeps words that every JavaScript object has', async () => {
+  const words = Object.getOwnPropertyNames(Object.prototype)
+  const [sheet] = await readExcelFile(
+    await toExcel(
+      words.map((word) => ({ word })),
+      ['word'],
+      'Guests',
+    ),
+  )
+  expect(sheet?.data.flat()).toEqual(['word', ...words])
 })
