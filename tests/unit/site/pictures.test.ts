@@ -1,7 +1,7 @@
 import sharp, { type Sharp } from 'sharp'
 import { expect, it } from 'vitest'
 import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#domains/site/pictures/queries'
-import { pictureTypeOf, srcsetOf } from '#domains/site/pictures/rules'
+import { checkPictureMemory, checkPictureSize, pictureTypeOf, srcsetOf } from '#domains/site/pictures/rules'
 import type { NewPicture } from '#domains/site/pictures/store'
 import { promptly } from '#tests/support/text/fuzz'
 
@@ -105,4 +105,18 @@ it.each([
     expect((await sharp(file).metadata()).hasAlpha).toBe(false)
     expect(await middleOf(file)).toEqual(near(background))
   }
+})
+
+it('counts a picture with 16 bits double', async () => {
+  const fits = async (space: string) => {
+    const bytes = await canvas(10, 10).toColourspace(space).png({ progressive: true }).toBuffer()
+    return checkPictureMemory(await sharp(bytes).metadata(), 1000, 'picture').ok
+  }
+  expect([await fits('srgb'), await fits('rgb16')]).toEqual([true, false])
+})
+
+it('never says that a refused picture has as many pixels as are allowed', () => {
+  expect(checkPictureSize(10_010, 10_000, 'picture')).toMatchObject({
+    failure: { message: expect.stringContaining('101 megapixels') },
+  })
 })

@@ -90,7 +90,7 @@ export function unreadablePictureError(use: PictureUse): Result<never> {
 /** Checks a picture’s size in pixels, as given in its header. */
 export function checkPictureSize(width: number, height: number, use: PictureUse): Result<null> {
   if (width * height <= maxPicturePixels) return ok(null)
-  const millions = Math.round((width * height) / 1_000_000)
+  const millions = Math.ceil((width * height) / 1_000_000)
   const message = t('That picture has {millions, number} megapixels. Choose one with up to 100.', { millions })
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
@@ -101,6 +101,8 @@ type Header = {
   height: number
   format: string
   isProgressive: boolean
+  /** `ushort` for 16 bits. */
+  depth?: string
   chromaSubsampling?: string | undefined
 }
 
@@ -110,7 +112,7 @@ type Header = {
  * @param free - the free memory in bytes
  */
 export function checkPictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
-  const perPixel = decodingBytesPerPixel(header)
+  const perPixel = decodingBytesPerPixel(header) * (header.depth === 'ushort' ? 2 : 1)
   if (perPixel === 0 || header.width * header.height * perPixel <= free) return ok(null)
   const message = t('This server has too little memory for that picture. Make it smaller, then choose it again.')
   return refuse(use, 'too-large', `${use}-too-large`, message)
