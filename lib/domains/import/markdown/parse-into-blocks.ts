@@ -32,6 +32,7 @@ const parser = unified()
   .freeze()
 
 export const maxChunkLength = 40_000
+const maxHtmlTags = 50_000
 export const tableStart = /^\s*<table[\s>]/i
 
 export const normalizeLinkLabel = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
@@ -58,7 +59,7 @@ function withFileLineNumbers(blocks: RootContent[], first: number): RootContent[
 }
 
 export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
-  const blocks = blocksOfHtml(piece.text)
+  const blocks = piece.text.split(/<\w/, maxHtmlTags).length < maxHtmlTags && blocksOfHtml(piece.text)
   return blocks ? withFileLineNumbers(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)
 }
 
@@ -134,6 +135,7 @@ function resolveHtmlAndRefsInBlocks(nodes: readonly RootContent[], text: string,
     if (node.type === 'html') return parseHtmlBlock({ text: node.value, line: lineOf(node) }, context)
     // Real link definitions were removed earlier, so this one is plain text, such as "[Ana]: agreed".
     if (node.type === 'definition') return [{ type: 'paragraph', position, children: [textNode(sourceOf(node, text))] }]
+    if (node.type === 'code' && !isIndentedHtml(node, text)) node.data = { isFenced: true }
     if (node.type === 'listItem') {
       const number = Number.parseInt(sourceOf(node, text).slice(0, 10), 10)
       if (number >= 0) node.data = { number }

@@ -9,6 +9,10 @@ declare module 'mdast' {
     /** The item's number as it was typed, which is what the site shows. */
     number?: number
   }
+  interface CodeData {
+    /** Marks code between fences. Other code blocks can be ordinary text that is indented, or too long to parse. */
+    isFenced?: true
+  }
   interface ParagraphData {
     /** Marks the label of a collapsible section (`<summary>`). */
     isSummary?: true
@@ -28,6 +32,14 @@ export function textOf(node: Nodes): string {
   if ('value' in node) return node.value
   const between = /^(?:list|listItem|blockquote|table)$/.test(node.type) ? '\n' : node.type === 'tableRow' ? ' | ' : ''
   return 'children' in node ? node.children.map(textOf).join(between) : ''
+}
+
+/** Like `textOf`, with empty lines for fenced code: a date there is a sample. */
+export const textOutsideFencesOf = (node: RootContent): string => textOf(withEmptyFences(node))
+
+function withEmptyFences(node: RootContent): RootContent {
+  if (node.type === 'code' && node.data?.isFenced) return { ...node, value: node.value.replace(/.+/g, '') }
+  return 'children' in node && !hasInlineChildren(node) ? withChildren(node, node.children.map(withEmptyFences)) : node
 }
 
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1

@@ -30,6 +30,11 @@ export function mapOutsideCode(markdown: string, change: (text: string, line: nu
 }
 
 const lineBreaksOf = (text: string) => text.replace(/.+/g, '')
+
+/** Empties the lines of fenced code. */
+export const withoutFencedCode = (markdown: string): string =>
+  markdown.replace(new RegExp(codePattern, 'gm'), (code, fence) => (fence ? lineBreaksOf(code) : code))
+
 const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 
 /** Converts the syntax of site generators, notes apps and plain text. Line numbers are preserved. */

@@ -6,6 +6,7 @@ import { splitFrontMatter } from '#domains/import/markdown/front-matter'
 import { removeHiddenContent } from '#domains/import/markdown/hidden-content'
 import { isGenericLinkText } from '#domains/import/markdown/link-to-resource'
 import { baseNameOf } from '#domains/import/markdown/parse-into-sections'
+import { withoutFencedCode } from '#domains/import/markdown/to-standard-markdown'
 import type { FactLine } from '#domains/import/planned-item-types'
 import { findUrls } from '#lib/markdown/urls'
 import { type SourceLine, unrelatedDateLabel } from './meeting-dates.ts'
@@ -41,26 +42,28 @@ export function outlineOf(file: string, text: string, dayFirst: boolean | null) 
     const words = withoutMarkup(raw.slice(0, 3000))
     return /[\p{L}\d]/u.test(words) ? { raw, text: words, line: at + 1, isHeading } : []
   })
+  const unfenced = withoutFencedCode(body).split('\n')
+  const factLines = lines.filter(({ line }) => unfenced[line - 1])
   const sources = new Map<string, FactLine>()
   const add = (source: string, { text, line }: SourceLine, written = findDay(text)) => {
     if (!sources.has(source)) sources.set(source, { source, text, line, written, day: '' })
   }
   add('name', { text: baseNameOf(file).replace(/(?<!\d)[-_]|[-_](?!\d)/g, ' '), line: null }, findDateInPath(file))
   for (const [key, field] of data) add(key === 'title' ? key : `field:${key}`, field)
-  if (lines[0]?.isHeading) add('title', lines[0])
-  const subtitle = lines.filter(({ isHeading }) => isHeading)[1]
+  if (factLines[0]?.isHeading) add('title', factLines[0])
+  const subtitle = factLines.filter(({ isHeading }) => isHeading)[1]
   if (subtitle) add('subtitle', subtitle)
-  for (const [at, { text, line, isHeading }] of lines.slice(0, 60).entries()) {
+  for (const [at, { text, line, isHeading }] of factLines.slice(0, 60).entries()) {
     const [, label, value = ''] =
       /^\P{L}{0,4}(\p{L}[\p{L}\p{M} &/]{1,23}?) {0,40}[:：|](?!\/\/) *(.+)/u.exec(text) ?? []
     // An exclamation is a remark above the fact, as in "Note the new room!"
-    const next = lines.slice(at + 1, at + 3).find((below) => !below.text.endsWith('!'))
+    const next = factLines.slice(at + 1, at + 3).find((below) => !below.text.endsWith('!'))
     if (label) add(`label:${labelKeyOf(label)}`, { text: value, line })
     if (isHeading && at > 0 && next && !next.isHeading) add(`heading:${labelKeyOf(text)}`, next)
   }
   const month = findMonth(file)?.dates[0]
   const near = [...sources.values()].find(({ written }) => written)?.written?.dates[0] ?? month
-  const firstDate = lines.slice(0, 12).find(({ text }) => !unrelatedDateLabel.test(text) && findDay(text, near))
+  const firstDate = factLines.slice(0, 12).find(({ text }) => !unrelatedDateLabel.test(text) && findDay(text, near))
   if (firstDate) add('text', firstDate)
   for (const candidate of sources.values()) {
     candidate.written ??= findDay(candidate.text, near)

@@ -10,7 +10,7 @@ import {
   findYear,
 } from '#domains/import/find-dates-and-times'
 import { baseNameOf, blocksIn, type Document, type Section } from '#domains/import/markdown/parse-into-sections'
-import { lineOf, textOf } from '#domains/import/markdown/syntax-tree-helpers'
+import { lineOf, textOf, textOutsideFencesOf } from '#domains/import/markdown/syntax-tree-helpers'
 import type { FoundDate } from '#domains/import/planned-item-types'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 
@@ -40,7 +40,7 @@ export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): Lab
   const top = blocks.slice(0, 8)
   const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && unrelatedDateLabel.test(textOf(block)))
   for (const block of end < 0 ? top : top.slice(0, end))
-    for (const [at, text] of textOf(block).split('\n', 20).entries()) {
+    for (const [at, text] of textOutsideFencesOf(block).split('\n', 20).entries()) {
       const [, label = '', value = ''] = /^\P{L}{0,4}([\p{L} &/]{2,24}?) ?[:|] ?(.+)/u.exec(text) ?? []
       for (const name of ['date', 'time', 'place', 'created'] as const)
         if (factLabels[name].test(label) && (name === 'place' || /\d/.test(value)))
@@ -118,7 +118,7 @@ export function isOnlyDate({ text, written }: Omit<DateLine, 'line'>): boolean {
 /** The date that fills a bullet of the first list, if no other bullet has one. */
 export function dateInBulletOf(blocks: readonly RootContent[]): DateLine | null {
   const bullets = blocks.find((block) => block.type === 'list')?.children ?? []
-  const lines = bullets.slice(0, 20).map((item) => ({ text: textOf(item), line: lineOf(item) }))
+  const lines = bullets.slice(0, 20).map((item) => ({ text: textOutsideFencesOf(item), line: lineOf(item) }))
   const [date, other] = lines.flatMap((line) => firstLineWithDate([line], findDate) ?? [])
   if (!date || other || !isOnlyDate(date)) return null
 
