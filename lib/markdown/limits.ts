@@ -1,5 +1,6 @@
 import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
+import { t } from '#lib/translation/t'
 
 export const maxLength = 40_000
 const maxDepth = 24
@@ -23,18 +24,28 @@ const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
 /** The limit counts code points, as the schemas do. The first test spares short texts the counting. */
 export const isTooLong = (text: string): boolean => text.length > maxLength && [...text].length > maxLength
 
+/** Escaped characters can't start markup. */
+const withEscapesMasked = (markdown: string) => markdown.replace(/\\./g, '\\\\')
+
+/** Says what a text has too much of, even if nothing in it is nested. Null if it is within these limits. */
+export function exceededCountMessageOf(markdown: string): string | null {
+  const masked = withEscapesMasked(markdown)
+  if (countOf(masked, /\|/g) > maxCells) return t('That has too many table cells. Shorten the tables.')
+  if (countOf(masked, /[[\]]/g) > maxBrackets) return t('That has too many links or brackets. Remove some.')
+
+  const isLong = countOf(markdown, /\n/g) > maxLines || countOf(markdown, /^(?:[*+-]|\d{1,9}[.)]) /gm) > maxMarkers
+  return isLong ? t('That has too many lines. Remove some.') : null
+}
+
 /**
  * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can
  * overflow its stack. This function counts each expensive construct in a single pass. Ordinary text of any length stays
  * far below the limits.
  */
 export function isTooSlowToParse(markdown: string): boolean {
-  // Mask escaped characters, because they can't start markup.
-  const masked = markdown.replace(/\\./g, '\\\\')
+  const masked = withEscapesMasked(markdown)
   return (
-    countOf(masked, /[[\]]/g) > maxBrackets ||
-    countOf(masked, /\|/g) > maxCells ||
-    countOf(markdown, /\n/g) > maxLines ||
+    exceededCountMessageOf(markdown) !== null ||
     /([*_~`])\1{200}/.test(markdown) ||
     hasLongPunctuationRun(markdown) ||
     estimateSetextHeadingCost(markdown) > maxSteps ||

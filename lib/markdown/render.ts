@@ -12,7 +12,7 @@ import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { hasTooManyNodes, isTooLong, isTooSlowToParse, maxLength } from './limits.ts'
+import { exceededCountMessageOf, hasTooManyNodes, isTooLong, isTooSlowToParse, maxLength } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { urlEndMark, withUrlEndsMarked } from './urls.ts'
 import { linkify } from './wiki.ts'
@@ -81,22 +81,25 @@ export function renderWithProcessor(
       'text-too-long',
       t('That’s longer than {max} characters. Shorten it and try again.', { max: formatNumber(maxLength) }),
     )
-  if (isTooSlowToParse(text)) return tooNestedFailure()
+  if (isTooSlowToParse(text)) return tooNestedFailure(text)
   const marked = withUrlEndsMarked(text)
   const source = parser.parse(marked)
-  if (hasTooManyNodes(source)) return tooNestedFailure()
+  if (hasTooManyNodes(source)) return tooNestedFailure(text)
   preserveTypedText(source, marked, kind)
   // Check the size again, because `preserveTypedText` has widened tables and replaced references with URLs.
-  if (hasTooManyNodes(source)) return tooNestedFailure()
+  if (hasTooManyNodes(source)) return tooNestedFailure(text)
   const tree = processor.runSync(source)
-  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: withoutPositionsAndUrlMarks(tree) })
+  return hasTooManyNodes(tree)
+    ? tooNestedFailure(text)
+    : ok({ markdown: text, tree: withoutPositionsAndUrlMarks(tree) })
 }
 
-const tooNestedFailure = () =>
+const tooNestedFailure = (text: string) =>
   fail(
     'invalid',
     'text-too-nested',
-    t('That has too many nested brackets, quotes, lists, or emphasis. Simplify it and try again.'),
+    exceededCountMessageOf(text) ??
+      t('That has too many nested brackets, quotes, lists, or emphasis. Simplify it and try again.'),
   )
 
 /** Removes source positions, which pages do not need and which triple the size, and the marks after URLs. */

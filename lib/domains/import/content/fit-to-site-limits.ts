@@ -1,7 +1,7 @@
 import { startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import type { EventDetails, Item, PlannedEvent, Problem, Verdict } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
-import { isTooSlowToParse } from '#lib/markdown/limits'
+import { exceededCountMessageOf, isTooSlowToParse } from '#lib/markdown/limits'
 import { leadingSentences } from '#lib/text/leading-sentences'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text/schemas'
 import { distinctTags } from '#lib/text/tag-key'
@@ -67,7 +67,9 @@ class ItemFitter {
         t('It has more than {most, number} characters. Split it, and import the parts.', { most }),
       )
     if (isTooSlowToParse(text))
-      throw new UnusableItemError(t('It has too many nested brackets, quotes, lists, or emphasis.'))
+      throw new UnusableItemError(
+        exceededCountMessageOf(text) ?? t('It has too many nested brackets, quotes, lists, or emphasis.'),
+      )
     return cleanText(text)
   }
 
