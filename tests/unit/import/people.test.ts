@@ -37,6 +37,13 @@ it.each(
     'an unknown language': `Jina,Barua pepe\n${rows}`,
     'a second column of addresses': `Buyer email,Attendee name,Attendee email\n${b},José Lima,${a}\n${b},Bo O’Neil,${b}`,
     'a form about two people': `Child’s name,Parent forename,Parent family,Parent email\n${split.replace(/^/gm, 'Kid,').replace('Kid', 'Sam')}`,
+    dashes: `José Lima - ${a}\nBo O’Neil—${b}`,
+    'a colon and brackets': `1. José Lima: ${a}\n2. Bo O’Neil (${b}).`,
+    'names after addresses': `${a} – José Lima\nTo: ${b}: "Bo O’Neil"`,
+    'remarks after addresses': `**José Lima** [${a}] brings tea\nName: Bo O’Neil, Email: ${b}`,
+    'lines of two kinds': `José Lima - ${a}\nBo O’Neil, ${b}`,
+    'addresses in the column of names': `Name\tRole\nJosé Lima <${a}>\tRequired\nBo O’Neil <${b}>\tOptional`,
+    'all columns of a spreadsheet': table.replaceAll('\n', `${',""'.repeat(16_382)}\n`),
     'a To line': `To: "José Lima" <${a}>, Bo O’Neil <BO@example.org>`,
     'a list with bullets': `- José Lima <mailto:${a}>\n- ${b} (Bo O’Neil)`,
   }),
@@ -50,6 +57,24 @@ it.each([`${a} ${b}`, `${a},${b}`, `${a};\n${b};`, `${a}\t${b}`, `Email\n${a}\n$
     expect(await people(text)).toEqual([a, b])
   },
 )
+
+it.each(['Ana C.', 'Ana (Acme)', 'Lima, Ana', 'ana', 'अनीता'])('keeps the pasted name %s whole', async (name) => {
+  expect(await people(`${name} (${a})`)).toEqual([`${name} ${a}`])
+})
+
+it.each([
+  `Contact,Status\nBo <${b}>,unsubscribed`,
+  `Bo - ${b} - unsubscribed`,
+  `${b} Bo (unsubscribed)`,
+  `Bo <${b}>\tRequired\tunsubscribed`,
+])('reads name and status in %j', async (text) => {
+  expect((await read(text)).rows).toMatchObject([{ name: 'Bo', note: expect.stringContaining('“unsubscribed”') }])
+})
+
+it('reads a line with more addresses than a table has columns', async () => {
+  const line = Array.from({ length: 600 }, (_, at) => `p${at}@example.org`).join()
+  expect((await read(line)).found.people).toBe(600)
+})
 
 it('keeps a name with a comma whole', async () => {
   expect(await people(`Lima, José <${a}>; "Neil, Bo" <${b}>`)).toEqual([`Lima, José ${a}`, `Neil, Bo ${b}`])

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { classifyUrl } from '#domains/import/calls/classify-video-call-url'
-import { checkItemCount } from '#domains/import/files/check-item-count'
+import { checkLineCount } from '#domains/import/files/check-before-parsing'
+import { checkItemCount, tooManyError } from '#domains/import/files/check-item-count'
 import { decodeText } from '#domains/import/files/decode-text'
 import { makeLinkedFileResolver } from '#domains/import/files/linked-file-resolver'
 import { UnreadableError } from '#domains/import/files/unreadable-file-errors'
@@ -179,7 +180,12 @@ function readerContextOf(file: string, context: ImportContext): ReaderContext {
     decided: content.decisions.get(file) ?? {},
     useLegacyRules,
     find: (target) => (content.pictures.has(target) ? target : findLinkedFile(target, file)),
-    warn: (line, message) => void content.problems.push({ file, line, message }),
+    warn(line, message) {
+      const most = limits.problems
+      if (content.problems.length >= most)
+        throw tooManyError(t('{most, number} problems', { most }), source.name ?? file)
+      content.problems.push({ file, line, message })
+    },
     markPrivate: (reason) => void content.privateFiles.set(file, reason),
     ask(name, line, example) {
       const isKnown = name === 'dates' ? dayFirst !== null : zone !== undefined
@@ -252,7 +258,9 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
   const zones = new Set<string>()
   for (const { path: file, read } of wanted) {
     const warn = (message: string) => problems.push({ file, line: null, message })
-    const decoded = await decodeText(await read(), warn)
+    const bytes = await read()
+    checkLineCount(bytes, file)
+    const decoded = await decodeText(bytes, warn)
     const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : extractEmbeddedPictures(decoded, pictures))
     await yieldIfBusy()
     if (!text?.trim()) {

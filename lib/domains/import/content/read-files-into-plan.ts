@@ -1,6 +1,7 @@
 import { findExportRootFolder, readExport } from '#domains/import/community/quorum-export'
 import { isMembersOnlyExport, peopleWarningsOf } from '#domains/import/community/rules'
 import type { ExportPlan } from '#domains/import/community/view'
+import { checkLineCount } from '#domains/import/files/check-before-parsing'
 import { decodeText } from '#domains/import/files/decode-text'
 import { catchUnreadableError, refuseImportOfFile, UnreadableError } from '#domains/import/files/unreadable-file-errors'
 import { extensionlessTextFile, formatOf } from '#domains/import/formats/detect-file-format'
@@ -109,7 +110,9 @@ async function isPeopleList(
 ): Promise<boolean> {
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
   if (!isTable && (source.name !== null || as?.length)) return false
-  const text = (await decodeText(await read()))?.slice(0, 65_536) ?? ''
+  const bytes = await read()
+  checkLineCount(bytes, path)
+  const text = (await decodeText(bytes))?.slice(0, 65_536) ?? ''
   if (passwordsOrHistoryRefusalOf(text)) return false
   if (/\.[ct]sv$/i.test(path) && !consent && (as?.at(-1)?.kind === 'links' || (await isCsvOfLinks(text)))) return false
   if (formatOf('', text)) return false

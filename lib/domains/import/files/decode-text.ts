@@ -67,6 +67,11 @@ export async function decodeOldEncoding(
 
 /** Restores UTF-8 that was read as Windows-1252, such as "JosÃ©". */
 function repairMojibake(text: string): string {
+  // In parts, since `replace` collects all its matches first.
+  return text.replace(/.{1,65536}[\x80-\u2122]*/gs, repairMojibakeInPart)
+}
+
+function repairMojibakeInPart(text: string): string {
   return text.replace(/[\xC2-\xF4][\x80-\u2122]{1,200}/g, (run) => {
     const codes = [...run].map((character) => windowsCharacters.indexOf(character))
     const bytes = Buffer.from(codes)

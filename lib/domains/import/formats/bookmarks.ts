@@ -1,4 +1,5 @@
 import { Parser } from 'htmlparser2'
+import { checkItemCount } from '#domains/import/files/check-item-count'
 import { isPrivateName } from '#domains/import/markdown/keep-private-files-unpublished'
 import {
   linkFromFields,
@@ -55,6 +56,7 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
       noteBuffer = { text: '' }
       const line = lineAt(parser.startIndex)
       bookmarks.push({ line, attributes, folders: folders.slice(0, maxDepth), title: activeBuffer, note: noteBuffer })
+      checkItemCount(bookmarks.length, 'resource', file)
     },
     ontext(words) {
       if (activeBuffer) activeBuffer.text += words
@@ -92,6 +94,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
         open.push({ title: address ? '' : title, line, before: resources.length })
         const type = xmlurl ? 'site' : undefined
         if (address) resources.push(resourceOf({ file, line, title, url: address, description, tags, type }))
+        checkItemCount(resources.length, 'resource', file)
       },
       onclosetag(name, isImplied) {
         if (name === 'opml') isWhole = !isImplied
@@ -114,6 +117,7 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
   const used = new Set<string>()
   const visit = async (value: unknown, groups: string[], depth: number): Promise<void> => {
     await yieldIfBusy()
+    checkItemCount(resources.length, 'resource', file)
     if (typeof value === 'string' && /^https?:\/\/\S+$/.test(value))
       resources.push(resourceOf({ file, line: null, title: '', url: value, tags: groups }))
     if (typeof value !== 'object' || value === null || depth > maxDepth) return

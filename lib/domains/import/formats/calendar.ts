@@ -7,6 +7,7 @@ import {
 } from '#domains/import/calendar/entry-to-event'
 import { readRecurringEntry } from '#domains/import/calendar/recurring-entry-to-series'
 import { CalendarZones, calendarTimesOf } from '#domains/import/calendar/times'
+import { checkValueCount } from '#domains/import/files/check-before-parsing'
 import type { Item, ReaderContext } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
@@ -99,9 +100,18 @@ function* componentsOf(
 /** Apple's location property is removed before parsing, since iCloud writes invalid line breaks in it. */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
+/** Guests aren't imported, and can be most of a work calendar. */
+const attendee = /^ATTENDEE[:;].*\n(?:[ \t].*\n)*/gm
+
+/** The most lines, parameters and values in one entry. Each becomes an object. */
+const maxEntryParts = 100_000
+
 function parseComponent(source: string, line: number, reading: ReaderContext): ical.Component | null {
+  const needed = source.replace(appleLocation, '').replace(attendee, '')
+  checkValueCount(needed.split(/\n\S|[,;]/, maxEntryParts + 1).length, maxEntryParts, reading.file)
+
   try {
-    return new ical.Component(ical.parse(source.replace(appleLocation, '')))
+    return new ical.Component(ical.parse(needed))
   } catch (error) {
     reading.warn(
       line,

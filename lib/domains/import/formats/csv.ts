@@ -4,8 +4,11 @@ import { CsvError, parse } from 'csv-parse'
 import {
   looksLikeEmail,
   maxBy,
+  maxCells,
+  maxColumns,
   maxRowsRead,
   type Row,
+  rowOf,
   tooManyRowsError,
   unreadableFileError,
 } from '#domains/import/rules-table-rows'
@@ -13,6 +16,7 @@ import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 const chunkSize = 64 * 1024
+const maxRecordBytes = 1_000_000
 
 /**
  * Parses CSV that is delimited by commas, semicolons, tabs or pipes. To detect the delimiter, `isKey` recognizes a cell
@@ -22,6 +26,8 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []
   let lastLine = 0
+  let cellCount = 0
+  const isWithinLimits = () => rows.length <= maxRowsRead && cellCount <= maxCells
   const parser = parse({
     delimiter,
     record_delimiter: '\n',
@@ -29,17 +35,21 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
     relax_quotes: true,
     relax_column_count: true,
     skip_empty_lines: true,
+    max_record_size: maxRecordBytes,
+    // That size doesn't count empty cells. So all that follows the last allowed column stays one cell.
+    ignore_last_delimiters: maxColumns + 1,
     on_record: (cells: string[], { lines }) => {
       lastLine = lines
-      const content = cells.join('')
-      if (content.trim())
-        rows.push({ line: lines + 1 - content.split('\n').length, cells: cells.map((cell) => cell.trim()) })
+      if (!/[^\s",;|]/.test(cells[maxColumns] ?? '')) cells.splice(maxColumns)
+      const row = rowOf(lines + 1 - cells.join('').split('\n').length, cells)
+      if (row) rows.push(row)
+      cellCount += row?.cells.length ?? 0
       return null
     },
   })
   // Parse in chunks, so that the server can answer other requests in between.
   async function* chunks(bytes: Buffer) {
-    for (let at = 0; at < bytes.length && rows.length <= maxRowsRead; at += chunkSize)
+    for (let at = 0; at < bytes.length && isWithinLimits(); at += chunkSize)
       yield await pause(bytes.subarray(at, at + chunkSize))
   }
   try {
@@ -48,12 +58,20 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
       .toArray()
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
-    if (rows.length <= maxRowsRead) return unclosedQuote(lastLine + 1)
+    const isTooLong = error.code === 'CSV_MAX_RECORD_SIZE'
+    if (isWithinLimits()) return (isTooLong ? tooLongLine : unclosedQuote)(lastLine + 1)
   }
   if (rows.length > maxRowsRead) return tooManyRowsError()
+  if (cellCount > maxCells)
+    return tooManyRowsError(
+      t('This table has more than {most, number} cells. Delete the columns you don’t need.', { most: maxCells }),
+    )
   const broken = rows.find((row) => hasMergedRows(row, delimiter))
   return broken ? unclosedQuote(broken.line) : ok(rows)
 }
+
+const tooLongLine = (line: number) =>
+  unreadableFileError(t('Line {line} is over 1 MB, or has a quotation mark that is never closed.', { line }))
 
 const unclosedQuote = (line: number) =>
   unreadableFileError(t('A quotation mark in line {line} is never closed. Delete it and try again.', { line }))
@@ -69,9 +87,7 @@ function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
 }
 
 /** Whether a stray quotation mark has merged several rows into one cell, up to the next quotation mark. */
-function hasMergedRows({ cells }: Row, delimiter: string): boolean {
+function hasMergedRows({ cells, width }: Row, delimiter: string): boolean {
   const lines = cells.filter((cell) => cell.includes('\n')).flatMap((cell) => cell.split('\n'))
-  return lines
-    .map((line) => line.split(delimiter))
-    .some((parts) => parts.length >= cells.length && parts.some(looksLikeEmail))
+  return lines.map((line) => line.split(delimiter)).some((parts) => parts.length >= width && parts.some(looksLikeEmail))
 }

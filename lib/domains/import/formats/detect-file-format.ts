@@ -1,3 +1,4 @@
+import { checkJsonSize } from '#domains/import/files/check-before-parsing'
 import { htmlFile, htmlStart } from '#domains/import/markdown/parse-into-sections'
 import { textFile } from '#domains/import/markdown/to-site-markdown'
 import type { ReaderContext, TextKind } from '#domains/import/planned-item-types'
@@ -58,6 +59,8 @@ export function formatOf(path: string, text: string): Format | undefined {
 export const isMarkdownOrText = (path: string, text: string): boolean => formatOf(path, text)?.read === readMarkdown
 
 async function readTrelloOrLinkJson(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
+  checkJsonSize(text, reading.file)
+
   let json: unknown
   try {
     json = JSON.parse(text)

@@ -2,14 +2,20 @@ import { addressParser } from 'postal-mime'
 
 export type Mailbox = { name: string; address: string }
 
-/** Parses addresses as email programs write them. Other text is returned as an address, to be reported as invalid. */
-export function parseEmailAddressList(line: string): Mailbox[] {
-  const text = line
+/** Removes a bullet or number and `mailto:`, and straightens quotation marks. */
+export const withoutListMarks = (line: string): string =>
+  line
     .replace(/mailto:/gi, '')
     .replace(/^\s*(?:[-*•]|\d+[.)])\s/, '')
     .replace(/[“”]/g, '"')
-  // Treat `ana lima@example.org` as one mistyped address, not as a name and an address.
-  if (/^[a-z\d._-]+ [^\s<]+$/.test(text.trim())) return [{ name: '', address: text.trim() }]
+
+/** `ana lima@example.org` is one mistyped address, not a name and an address. */
+export const isAddressWithSpace = (text: string): boolean => /^[a-z\d._-]+ [^\s<([]+$/.test(text.trim())
+
+/** Parses addresses as email programs write them. Other text is returned as an address, to be reported as invalid. */
+export function parseEmailAddressList(line: string): Mailbox[] {
+  const text = withoutListMarks(line)
+  if (isAddressWithSpace(text)) return [{ name: '', address: text.trim() }]
   const parts = addressParser(withCommasBetweenAddresses(text), { flatten: true })
   const found: Mailbox[] = []
   let lastName = ''

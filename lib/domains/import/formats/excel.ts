@@ -1,14 +1,20 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
-import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
+import {
+  maxCells,
+  maxRowsRead,
+  type Row,
+  rowOf,
+  tooManyRowsError,
+  unreadableFileError,
+} from '#domains/import/rules-table-rows'
 import { saveAsAdvice } from '#domains/import/view'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 export type Sheet = { name: string; rows: Row[] }
 
-const maxUnpacked = 120 * 1024 * 1024
-const maxCells = 10_000_000
+const maxUnpacked = 30 * 1024 * 1024
 
 export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
   try {
@@ -21,9 +27,9 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
   }
 }
 
-function toRowUnlessEmpty(values: readonly unknown[], at: number): Row[] {
-  const cells = values.map((value) => String((value instanceof Date ? value.toJSON() : value) ?? '').trim())
-  return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
+function toRowUnlessEmpty(values: readonly unknown[], at: number): Row | [] {
+  const cells = values.map((value) => String((value instanceof Date ? value.toJSON() : value) ?? ''))
+  return rowOf(at + 1, cells) ?? []
 }
 
 /** Refuses a workbook that is too large. The Excel parser has no limits, and would unpack and fill every sheet. */
@@ -51,6 +57,6 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
   if (unpacked <= maxUnpacked && cells <= maxCells) return ok(null)
 
   return tooManyRowsError(
-    t('This workbook is too large: over 10 million cells, or 120 MB unpacked. Save the sheet with your list as CSV.'),
+    t('This workbook is too large: over 2 million cells, or 30 MB unpacked. Save the sheet with your list as CSV.'),
   )
 }

@@ -38,14 +38,15 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
   if (first < 0) return null
   const above = all
     .slice(0, Math.min(first, headerSearchRows))
-    .filter(({ cells }) => cells.filter(Boolean).length >= Math.min(2, all[first]?.cells.length ?? 0))
+    .filter(({ cells }) => cells.filter(Boolean).length >= Math.min(2, all[first]?.width ?? 0))
   const header =
     above.find(({ cells }) => cells.some((cell) => linkFields.url.includes(cell.toLowerCase()))) ?? above[0]
   const rows = all
     .slice(header ? all.indexOf(header) + 1 : first)
     .filter(({ cells }) => cells.join() !== header?.cells.join())
   const sample = rows.slice(0, 200)
-  const names = (header ?? all[first])?.cells.slice(0, 100).map((cell) => (header ? cell.toLowerCase() : '')) ?? []
+  const width = Math.min(100, (header ?? all[first])?.width ?? 0)
+  const names = Array.from({ length: width }, (_, at) => header?.cells[at]?.toLowerCase() ?? '')
   const columns = [...names.keys()]
   const urlsIn = (column: number) => sample.map(({ cells }) => cells[column] ?? '').filter(isUrl)
   const isNamed = (column: number) => linkFields.url.includes(names[column] ?? '')

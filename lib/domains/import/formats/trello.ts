@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { checkItemCount } from '#domains/import/files/check-item-count'
 import { blockToMarkdown } from '#domains/import/markdown/serialize-blocks'
 import { textNode } from '#domains/import/markdown/syntax-tree-helpers'
 import { fieldToSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
@@ -10,22 +11,26 @@ import { t } from '#lib/translation/t'
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)
 const flag = z.boolean().catch(false)
-const arrayOrEmpty = <T extends z.ZodType>(item: T) => z.array(item).catch([])
+// Stops at the first item that is no object. An array's schema would collect an error for each.
+const objects = z.custom<unknown>((all) => Array.isArray(all) && all.every(z.util.isObject))
+const arrayOf = <T extends z.ZodType>(item: T) => objects.pipe(z.array(item))
+const arrayOrEmpty = <T extends z.ZodType>(item: T) => arrayOf(item).catch([])
 
 const listSchema = z.object({ id: text, name: text, closed: flag, pos: number })
-const cardSchema = listSchema.extend({
-  idList: text,
+const cardSchema = z.object({
+  id: text,
   desc: text,
   badges: z.object({ votes: number, comments: number }).catch({ votes: 0, comments: 0 }),
-  idMembersVoted: arrayOrEmpty(z.unknown()),
+  idMembersVoted: z.array(z.unknown()).catch([]),
   labels: arrayOrEmpty(z.object({ name: text })),
   attachments: arrayOrEmpty(z.object({ name: text, url: text, isUpload: flag })),
 })
 const checkItemSchema = z.object({ name: text, state: text, pos: number })
 const commentSchema = z.object({ text, card: z.object({ id: text }) })
 const trelloBoardSchema = z.object({
-  lists: z.array(listSchema),
-  cards: z.array(cardSchema),
+  lists: arrayOf(listSchema),
+  // A whole card takes much more memory, so each is parsed only when it is imported.
+  cards: arrayOf(z.looseObject({ name: text, idList: text, closed: flag, pos: number })),
   checklists: arrayOrEmpty(z.object({ idCard: text, pos: number, checkItems: arrayOrEmpty(checkItemSchema) })),
   actions: arrayOrEmpty(z.object({ type: text, data: commentSchema.nullable().catch(null) })),
 })
@@ -43,20 +48,24 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
   const { data } = trelloBoardSchema.safeParse(json)
   if (!data) return null
   const lists = new Map(data.lists.map((list) => [list.id, list]))
+  const isArchived = (card: { closed: boolean; idList: string }) => card.closed || lists.get(card.idList)?.closed
+  checkItemCount(data.cards.filter((card) => !isArchived(card)).length, 'topic', file)
+
   const checklists = Map.groupBy(data.checklists, ({ idCard }) => idCard)
   const allComments = data.actions.flatMap((action) => (action.type === 'commentCard' && action.data) || [])
   const comments = Map.groupBy(allComments.toReversed(), ({ card }) => card.id)
   const markdownOf = (written: string) => fieldToSiteMarkdown(written.slice(0, 20_000), null, reading)
   const listPositionOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
   const topics: PlannedTopic[] = []
-  for (const card of data.cards.toSorted((a, b) => listPositionOf(a) - listPositionOf(b) || a.pos - b.pos)) {
+  for (const listed of data.cards.toSorted((a, b) => listPositionOf(a) - listPositionOf(b) || a.pos - b.pos)) {
     await yieldIfBusy()
-    const title = card.name
-    const list = lists.get(card.idList)
-    if (card.closed || list?.closed) {
+    const title = listed.name
+    const list = lists.get(listed.idList)
+    if (isArchived(listed)) {
       warn(null, t('The card “{title}” is archived, so we left it out.', { title }))
       continue
     }
+    const card = cardSchema.parse(listed)
     const steps = sortedByPosition(checklists.get(card.id) ?? []).flatMap(({ checkItems }) =>
       sortedByPosition(checkItems),
     )
@@ -76,7 +85,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     ]
     topics.push({
       kind: 'topic',
-      key: `topic:${card.id || card.name}`,
+      key: `topic:${card.id || title}`,
       file,
       line: null,
       title,

@@ -1,4 +1,5 @@
 import type { Heading, RootContent } from 'mdast'
+import { tooManyError } from '#domains/import/files/check-item-count'
 import { findDate, findMonth } from '#domains/import/find-dates-and-times'
 import type { ReaderContext } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
@@ -17,7 +18,7 @@ import {
   tableStart,
 } from './parse-into-blocks.ts'
 import { splitDatedTables } from './split-dated-tables.ts'
-import { lineOf, textOf } from './syntax-tree-helpers.ts'
+import { lineOf, nodesIn, textOf } from './syntax-tree-helpers.ts'
 import {
   mapOutsideCode,
   removeTemplateVariables,
@@ -55,6 +56,9 @@ export const isHtmlPage = (file: string, text: string): boolean =>
 /** Text is parsed in chunks of about this length, as the parser blocks the event loop and can take quadratic time. */
 const chunkLength = 4000
 
+/** Bounds the memory of one file's syntax tree. A listed link with its description has five nodes. */
+const maxNodes = 300_000
+
 /** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
 const linkDefinition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
@@ -83,12 +87,17 @@ export async function parseDocument(
   const isNeeded = makeNeedsFullParseTest(partOf)
   const isReadme = isNamedReadme(reading.file)
   const chunks = isHtml ? [] : splitIntoChunks(body).flatMap((chunk) => (isReadme ? splitDatedTables(chunk) : [chunk]))
+  let nodeCount = 0
   for (const piece of chunks) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
     if (!isWhole) blocks.push(asCodeBlock(piece))
-    for (const block of parseMarkdown(isWhole ? piece : onlyLinkLines(piece), { urls, warn: reading.warn }))
+    for (const block of parseMarkdown(isWhole ? piece : onlyLinkLines(piece), { urls, warn: reading.warn })) {
       blocks.push(block)
+      nodeCount += nodesIn(block).length
+    }
+    if (nodeCount > maxNodes)
+      throw tooManyError(t('{most, number} pieces of text and formatting', { most: maxNodes }), reading.file)
   }
   // Collect the first lines, which may mark the file as private. Notion lists a page's properties below its title.
   const top = blocks

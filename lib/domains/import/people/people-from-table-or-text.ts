@@ -1,7 +1,8 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, parseEmailAddressList } from '#domains/import/formats/email-addresses'
-import { type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
+import { type PastedPerson, parsePastedLine } from '#domains/import/formats/pasted-line'
+import { maxColumns, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import type { ImportOptions } from '#domains/import/schema'
 import { type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
 import { personName } from '#domains/people/person/schema'
@@ -29,7 +30,6 @@ type RowStatus = Pick<PersonEntry, 'status' | 'note'>
 type ListedPerson = Mailbox & RowStatus & Pick<PersonEntry, 'line' | 'waitsSince'>
 
 const defaultStatus: RowStatus = { status: 'yes', note: '' }
-const maxColumns = 500
 
 /** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
 export async function peopleFromTable(
@@ -67,8 +67,9 @@ export async function peopleFromTable(
   const waiting = withStatus.filter(({ status }) => status === 'waitlist')
   const times = await readSignUpTimes({ titles, rows, waiting }, options.dates, warnings)
 
-  const written = withStatus.flatMap(({ line, cells, status, note }) => {
-    const [address = '', first = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
+  const written = withStatus.values().flatMap(({ line, cells, status, note }) => {
+    const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
+    const first = nameInCell(nameCell)
     const statusInfo = { line, status, note, waitsSince: times.get(line) }
     const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
     const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
@@ -80,6 +81,14 @@ export async function peopleFromTable(
   const statusColumns = read.value.map(({ statuses: _statuses, ...column }) => column)
   const entries = await personEntriesOf(written, options)
   return entries.ok ? ok({ headers, columns, statusColumns, entries: entries.value }) : entries
+}
+
+/** The name in a cell that may be `Name <address>`. A cell with several people has no one name. */
+function nameInCell(cell: string): string {
+  if (!cell.includes('@') || !cell.includes('<')) return cell
+
+  const [only, other] = parseEmailAddressList(cell)
+  return only && !other ? only.name : ''
 }
 
 const hasAtSign = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
@@ -130,29 +139,28 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
   }, defaultStatus)
 }
 
-const remarkAfterAddress = (line: string) =>
-  line
-    .slice(line.lastIndexOf('>') + 1)
-    .replace(/[()]/g, '')
-    .trim()
+/** A line can carry a status, as in `ana@example.org (unsubscribed)`. That is no part of the name. */
+function withStatusOfLine({ name, address, remark }: PastedPerson, forGuests: boolean): Mailbox & RowStatus {
+  const marks = [name, /\(([^()]*)\)$/.exec(name)?.[1] ?? '', remark, ...remark.split(/[(),;|\t]| [-–—] /, 20)]
+  const found = marks.flatMap((mark) => {
+    const status = personStatusOfCell(mark, forGuests)
+    return status ? { mark: mark.replace(/^\P{L}+|[()]/gu, '').trim(), status } : []
+  })
+  const chosen = found.find(({ status }) => status !== 'yes') ?? found[0]
+  if (!chosen) return { name, address, ...defaultStatus }
+
+  const { mark, status } = chosen
+  const rest = personStatusOfCell(name, forGuests) ? '' : name.replace(`(${mark})`, '').trim()
+  return { name: rest, address, status, note: t('Marked “{mark}”', { mark: shorten(mark) }) }
+}
 
 export async function peopleFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooManyRowsError()
-  // A line can carry a status, as in `ana@example.org (unsubscribed)`.
-  const statusOf = (words: string) => personStatusOfCell(words, Boolean(options.eventId))
-  const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
-    const mark = statusOf(name) ? name : remark
-    const status = statusOf(mark)
-    if (!status) return { name, address, ...defaultStatus }
-    return { name: mark === name ? '' : name, address, status, note: t('Marked “{mark}”', { mark: shorten(mark) }) }
-  }
-  const peopleIn = (line: string) =>
-    parseEmailAddressList(line).map((one, at, all) =>
-      withStatus(one, at === all.length - 1 ? remarkAfterAddress(line) : ''),
-    )
+  const peopleIn = (line: string) => parsePastedLine(line).map((one) => withStatusOfLine(one, Boolean(options.eventId)))
   const written = text
     .split('\n')
+    .values()
     .flatMap((line, at) => (line ? peopleIn(line).map((one) => ({ ...one, line: at + 1 })) : []))
   const entries = await personEntriesOf(written, options)
   const columns = { email: 0, name: 0, lastName: 0, status: 0 }
@@ -160,9 +168,10 @@ export async function peopleFromText(text: string, options: ListOptions): Promis
 }
 
 async function personEntriesOf(
-  written: readonly ListedPerson[],
+  listed: IteratorObject<ListedPerson>,
   { eventId }: ListOptions,
 ): Promise<Result<PersonEntry[]>> {
+  const written = listed.take(maxRows + 1).toArray()
   if (written.length > maxRows) return tooManyRowsError()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()

@@ -67,8 +67,7 @@ async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: str
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  if ((header?.cells.length ?? 0) > 1 || isHeaderlessTable(rows.value))
-    return peopleFromTable(rows.value, options, warnings)
+  if ((header?.width ?? 0) > 1 || isHeaderlessTable(rows.value)) return peopleFromTable(rows.value, options, warnings)
   const belowHeader = text.split('\n').fill('', 0, header?.line ?? 0)
   return peopleFromText(belowHeader.join('\n'), options)
 }

@@ -46,8 +46,11 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
   if (named.length > 0) return maxBy(named, (row) => filledCellCountOf(row) + row.cells.filter(isKnownHeader).length)
   const first = top.find(hasAddress)
-  if (!first || first.cells.some((cell) => cell.includes('<'))) return undefined
-  const above = top.slice(0, top.indexOf(first))
+  if (!first) return undefined
+  // `Name <address>` is also how a To line looks, so only a header that we know makes it a table.
+  const needsKnownHeader = first.cells.some((cell) => cell.includes('<'))
+  const isKnown = (cell: string) => isKnownHeader(cell) || (cell !== '' && columnRulesOf(cell, true).isStatus)
+  const above = top.slice(0, top.indexOf(first)).filter(({ cells }) => !needsKnownHeader || cells.some(isKnown))
   return above.find(
     (row) => filledCellCountOf(row) >= Math.max(2, filledCellCountOf(first)) && !/@|\w\.\w/.test(row.cells.join()),
   )
@@ -60,6 +63,9 @@ export function isHeaderlessTable(rows: readonly Row[]): boolean {
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
   const addresses = cells.filter(looksLikeEmail)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
+  // A few lines of `Name, address` among those of `Name - address` make no table.
+  const lines = rows.filter((row) => row.width === 1 && !hasAddress(row) && /\S@\S/.test(row.cells.join()))
+  if (lines.length >= data.length && data.every((row) => filledCellCountOf(row) <= 2)) return false
   // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length
   return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
@@ -89,6 +95,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   // "Name" and "Nombre" are ambiguous. Beside "Vorname" the column is the last name; beside "Apellido", the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
   if (headers.some(isKnownHeader)) return { email, name: titled('nickname')[0] ?? 0, lastName: last, status }
+  if (mostly(email, /. </)) return { email, name: email, lastName: 0, status }
   const varies = (column: number) =>
     new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
   // A form can ask about several people, so pair "Parent email" with "Parent forename".
