@@ -11,7 +11,6 @@ export function rowOf(line: number, all: readonly string[]): Row | null {
 }
 
 export const maxColumns = 500
-export const maxCells = 2_000_000
 export const headerSearchRows = 30
 
 /** The CSV and Excel parsers stop after this many rows. */

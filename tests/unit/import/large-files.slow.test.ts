@@ -1,6 +1,9 @@
-import { expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readCsv } from '#domains/import/formats/csv'
 import { calendarOf, readFiles } from '#tests/support/text/imports'
+
+beforeEach(() => void vi.spyOn(process, 'constrainedMemory').mockReturnValue(512 * 2 ** 20))
+afterEach(() => void vi.restoreAllMocks())
 
 const boardOf = (cards: object[]) => JSON.stringify({ lists: [], cards })
 

@@ -4,7 +4,6 @@ import { CsvError, parse } from 'csv-parse'
 import {
   looksLikeEmail,
   maxBy,
-  maxCells,
   maxColumns,
   maxRowsRead,
   type Row,
@@ -14,6 +13,7 @@ import {
 } from '#domains/import/rules-table-rows'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { tableLimits } from './table-limits.ts'
 
 const chunkSize = 64 * 1024
 const maxRecordBytes = 1_000_000
@@ -27,6 +27,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
   const rows: Row[] = []
   let lastLine = 0
   let cellCount = 0
+  const { maxCells } = tableLimits()
   const isWithinLimits = () => rows.length <= maxRowsRead && cellCount <= maxCells
   const parser = parse({
     delimiter,

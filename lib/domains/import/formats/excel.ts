@@ -1,20 +1,12 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
-import {
-  maxCells,
-  maxRowsRead,
-  type Row,
-  rowOf,
-  tooManyRowsError,
-  unreadableFileError,
-} from '#domains/import/rules-table-rows'
+import { maxRowsRead, type Row, rowOf, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import { saveAsAdvice } from '#domains/import/view'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { tableLimits } from './table-limits.ts'
 
 export type Sheet = { name: string; rows: Row[] }
-
-const maxUnpacked = 30 * 1024 * 1024
 
 export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
   try {
@@ -34,6 +26,9 @@ function toRowUnlessEmpty(values: readonly unknown[], at: number): Row | [] {
 
 /** Refuses a workbook that is too large. The Excel parser has no limits, and would unpack and fill every sheet. */
 function checkWorkbookSize(bytes: Buffer): Result<null> {
+  const { maxCells, maxUnpackedMegabytes } = tableLimits()
+  const maxUnpacked = maxUnpackedMegabytes * 2 ** 20
+
   let unpacked = 0
   const sheets = unzipSync(bytes, {
     filter: ({ name, originalSize }) => {
@@ -57,6 +52,9 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
   if (unpacked <= maxUnpacked && cells <= maxCells) return ok(null)
 
   return tooManyRowsError(
-    t('This workbook is too large: over 2 million cells, or 30 MB unpacked. Save the sheet with your list as CSV.'),
+    t(
+      'This workbook is too large: over {millions} million cells, or {megabytes} MB unpacked. Save the sheet with your list as CSV.',
+      { millions: maxCells / 1e6, megabytes: maxUnpackedMegabytes },
+    ),
   )
 }
