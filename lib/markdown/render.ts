@@ -81,20 +81,20 @@ export function renderWithProcessor(
       'text-too-long',
       t('That’s longer than {max} characters. Shorten it and try again.', { max: formatNumber(maxLength) }),
     )
-  if (isTooSlowToParse(text)) return tooNestedFailure(text)
+  if (isTooSlowToParse(text)) return tooComplexFailure(text)
   const marked = withUrlEndsMarked(text)
   const source = parser.parse(marked)
-  if (hasTooManyNodes(source)) return tooNestedFailure(text)
+  if (hasTooManyNodes(source)) return tooComplexFailure(text)
   preserveTypedText(source, marked, kind)
   // Check the size again, because `preserveTypedText` has widened tables and replaced references with URLs.
-  if (hasTooManyNodes(source)) return tooNestedFailure(text)
+  if (hasTooManyNodes(source)) return tooComplexFailure(text)
   const tree = processor.runSync(source)
   return hasTooManyNodes(tree)
-    ? tooNestedFailure(text)
+    ? tooComplexFailure(text)
     : ok({ markdown: text, tree: withoutPositionsAndUrlMarks(tree) })
 }
 
-const tooNestedFailure = (text: string) =>
+const tooComplexFailure = (text: string) =>
   fail(
     'invalid',
     'text-too-nested',

@@ -200,7 +200,14 @@ test('gives the email addresses of guests to organizers only', async () => {
   for (const role of roles) {
     const told = telling(await answers(role), world.bystander.email)
     if (role === 'organizer')
-      expect(told).toEqual(expect.arrayContaining([paths.api.guestsFile(world.event.id), ...guestLists().slice(1, 4)]))
+      expect(told).toEqual(
+        expect.arrayContaining([
+          paths.api.guestsFile(world.event.id),
+          paths.organizeGuests(world.event.id, { show: 'waitlisted' }),
+          paths.organizeDoor(world.event.id),
+          paths.organizeModerators(world.event.id),
+        ]),
+      )
     else expect(told, role).toEqual([])
   }
 })

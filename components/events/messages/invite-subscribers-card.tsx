@@ -21,7 +21,10 @@ type Props = {
   action: FormAction
 }
 
-/** Sends the invitation to subscribers, now or later, with a note. The form has no box, so Send stays in sight over all of its parent. */
+/**
+ * Sends the invitation to subscribers, now or later, with a note. With `display: contents`, Send stays sticky for the
+ * whole height of the form's parent.
+ */
 export function InviteSubscribersCard({ who, values, recipients, late, action }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,

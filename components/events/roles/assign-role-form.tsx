@@ -25,7 +25,7 @@ export function AssignRoleForm({ action, eventId, suggested }: Props): ReactNode
           type="email"
           list="role-people"
           label={t('Add by email')}
-          hint={t('New here? Add them under Guests first, unless they’ll moderate.')}
+          hint={`${t('Type a name to find their address.')} ${t('New here? Add them under Guests first, unless they’ll moderate.')}`}
           autoComplete="off"
           required
           errors={messages}

@@ -121,8 +121,10 @@ export type MailPayloads = {
   'moderator-released': { eventId: string }
   'event-role-assigned': { eventId: string; role: EventRole }
   'event-role-removed': { eventId: string; role: EventRole }
-  /** Tells organizers which roles a member claimed or gave up. */
-  /** `stillModerates`: a moderator can't come, and keeps the role. It is no value of `change`, which 0.12.0 would read as a claim. */
+  /**
+   * Tells organizers which roles a member claimed or gave up. With `stillModerates`, a moderator can't come and keeps the
+   * role. That is no value of `change`, which 0.12.0 would read as a claim.
+   */
   'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned'; stillModerates?: true }
   /** Tells organizers about a health check that keeps failing. */
   'site-problem': { check: string }

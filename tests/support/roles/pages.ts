@@ -157,6 +157,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
 export const draftRows: readonly Row[] = [
   { cells: '404 404 404 404 404 404 200', at: ({ draft }) => `/events/${draft.slug}` },
   { cells: '404 404 404 404 404 404 200', at: ({ draft }) => `/events/${draft.slug}/board` },
+  { cells: '404 404 404 404 404 404 200', at: ({ draft }) => `/events/${draft.slug}/board/screen` },
   { cells: '404', at: ({ draft }) => `/events/${draft.slug}/picture.png` },
   { cells: '404', at: ({ draft }) => `/events/${draft.slug}/calendar.ics` },
   { cells: `${'no-such-event '.repeat(6)} 200`, at: ({ draft }) => `/api/events/${draft.slug}` },

@@ -18,7 +18,7 @@ it.each([
   ['a.csv', '1,500,000 lines', '\r'.repeat(1_500_001)],
   ['a.md', '1,500,000 lines', '\n'.repeat(1_500_001)],
   ['a.json', '1,000,000 values', '['.repeat(1_000_001)],
-  ['a.json', '200,000 values', `[${'{},'.repeat(200_001)}`],
+  ['a.json', '200,000 objects', `[${'{},'.repeat(200_001)}`],
   ['a.json', '1,000 topics', boardOf(Array(1001).fill({ name: 'Tea' }))],
   ['a.opml', '100,000 problems', `<opml>${'<outline/>'.repeat(100_001)}`],
   ['a.ics', '100,000 values', calendarOf([`CATEGORIES:${'a,'.repeat(100_000)}`])],

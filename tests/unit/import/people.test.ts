@@ -38,6 +38,7 @@ it.each(
     'a second column of addresses': `Buyer email,Attendee name,Attendee email\n${b},José Lima,${a}\n${b},Bo O’Neil,${b}`,
     'a form about two people': `Child’s name,Parent forename,Parent family,Parent email\n${split.replace(/^/gm, 'Kid,').replace('Kid', 'Sam')}`,
     dashes: `José Lima - ${a}\nBo O’Neil—${b}`,
+    'a dash at the address': `José Lima -${a}\nBo O’Neil -${b}`,
     'a colon and brackets': `1. José Lima: ${a}\n2. Bo O’Neil (${b}).`,
     'names after addresses': `${a} – José Lima\nTo: ${b}: "Bo O’Neil"`,
     'remarks after addresses': `**José Lima** [${a}] brings tea\nName: Bo O’Neil, Email: ${b}`,
@@ -58,13 +59,17 @@ it.each([`${a} ${b}`, `${a},${b}`, `${a};\n${b};`, `${a}\t${b}`, `Email\n${a}\n$
   },
 )
 
-it.each(['Ana C.', 'Ana (Acme)', 'Lima, Ana', 'ana', 'अनीता'])('keeps the pasted name %s whole', async (name) => {
-  expect(await people(`${name} (${a})`)).toEqual([`${name} ${a}`])
-})
+it.each(['Ana C.', 'Ana (Acme)', 'Lima, Ana', 'Ana: work', 'ana', 'अनीता'])(
+  'keeps the pasted name %s whole',
+  async (name) => {
+    expect(await people(`${name} (${a})`)).toEqual([`${name} ${a}`])
+  },
+)
 
 it.each([
   `Contact,Status\nBo <${b}>,unsubscribed`,
   `Bo - ${b} - unsubscribed`,
+  `unsubscribed: Bo <${b}>`,
   `${b} Bo (unsubscribed)`,
   `Bo <${b}>\tRequired\tunsubscribed`,
 ])('reads name and status in %j', async (text) => {

@@ -122,3 +122,9 @@ export async function getSeatsForWaitingHosts(actor: Actor, eventId: string): Pr
 export async function getIsAbsentModerator(eventId: string, email: string): Promise<boolean> {
   return store.isAbsentModerator(db(), eventId, email)
 }
+
+/** The names, or else addresses, of the moderators who can't come. Empty for everyone but organizers. */
+export async function getAbsentModerators(actor: Actor, eventId: string): Promise<string[]> {
+  const absent = mayEditEvents(actor) ? await store.listAbsentModerators(db(), eventId) : []
+  return absent.map(({ name, email }) => name ?? email)
+}

@@ -30,7 +30,7 @@ export function checkJsonSize(text: string, file: string): void {
   }
 
   checkValueCount(values, limits.jsonValues, file)
-  checkValueCount(objects, limits.jsonObjects, file)
+  if (objects > limits.jsonObjects) throw tooManyError(t('{most, number} objects', { most: limits.jsonObjects }), file)
 }
 
 export function checkValueCount(count: number, most: number, file: string): void {

@@ -10,6 +10,8 @@ const word = /<[^<>]*>|[^\s<>()[\],;:|"*–—→（）：]+/g
 // Not translated: labels that email programs and contact lists put before an address.
 const addressLabel = /(?:^\s*(?:to|cc|bcc|from)|\be-?mail(?: address)?) ?:\s*$/i
 
+const nameLabel = /^ ?(?:name|to|cc|bcc|from) ?:/i
+
 /** Reads the people in a line. If it has one address, the name is the text before that, or else after it. */
 export function parsePastedLine(line: string): PastedPerson[] {
   const text = withoutListMarks(line)
@@ -18,8 +20,8 @@ export function parsePastedLine(line: string): PastedPerson[] {
 
   const before = text.slice(0, only.index).replace(addressLabel, '')
   const remark = text.slice(only.index + only[0].length)
-  const name = nameIn(before.replace(/^[\p{L} -]+:/u, '')) || nameIn(before) || nameIn(remark)
-  return [{ name, address: only[0].replace(/[<>]/g, '').trim(), remark }]
+  const name = nameIn(before.replace(nameLabel, '')) || nameIn(remark)
+  return [{ name, address: only[0].replace(/[<>]|^-/g, '').trim(), remark }]
 }
 
 /** In `ana.example.org, bo@example.org`, the first part is to be reported, and isn't Bo's name. */
@@ -28,7 +30,11 @@ const hasMistypedAddress = (text: string) =>
 
 function parseAsHeader(line: string): PastedPerson[] {
   const remark = line.slice(line.lastIndexOf('>') + 1)
-  return parseEmailAddressList(line).map((one, at, all) => ({ ...one, remark: at === all.length - 1 ? remark : '' }))
+  return parseEmailAddressList(line).map((one, at, all) => ({
+    ...one,
+    name: one.name.replace(/ [-–—]$/, ''),
+    remark: at === all.length - 1 ? remark : '',
+  }))
 }
 
 /** A text without its outer punctuation. "Ana C." keeps its period, and "Ana (Acme)" both brackets. */
@@ -38,7 +44,7 @@ function nameIn(text: string): string {
   if (next === '.' && /[ .](?:\p{L}|[JS]r)$/u.test(name)) return `${name}.`
 
   const opening = /^[^(]*\)/.test(name) ? '(' : ''
-  const closing = /\([^)]*$/.test(name) ? ')' : ''
+  const closing = name.lastIndexOf('(') > name.lastIndexOf(')') ? ')' : ''
   const hasLoneQuote = name.split('"').length === 2
   return opening + (hasLoneQuote ? name.replace('"', '') : name) + closing
 }

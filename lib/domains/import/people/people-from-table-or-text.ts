@@ -141,7 +141,8 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
 
 /** A line can carry a status, as in `ana@example.org (unsubscribed)`. That is no part of the name. */
 function withStatusOfLine({ name, address, remark }: PastedPerson, forGuests: boolean): Mailbox & RowStatus {
-  const marks = [name, /\(([^()]*)\)$/.exec(name)?.[1] ?? '', remark, ...remark.split(/[(),;|\t]| [-–—] /, 20)]
+  const [label = ''] = name.split(':')
+  const marks = [name, label, /\(([^()]*)\)$/.exec(name)?.[1] ?? '', remark, ...remark.split(/[(),;|\t]| [-–—] /, 20)]
   const found = marks.flatMap((mark) => {
     const status = personStatusOfCell(mark, forGuests)
     return status ? { mark: mark.replace(/^\P{L}+|[()]/gu, '').trim(), status } : []
@@ -150,7 +151,7 @@ function withStatusOfLine({ name, address, remark }: PastedPerson, forGuests: bo
   if (!chosen) return { name, address, ...defaultStatus }
 
   const { mark, status } = chosen
-  const rest = personStatusOfCell(name, forGuests) ? '' : name.replace(`(${mark})`, '').trim()
+  const rest = personStatusOfCell(name, forGuests) ? '' : name.replace(`(${mark})`, '').replace(`${mark}:`, '').trim()
   return { name: rest, address, status, note: t('Marked “{mark}”', { mark: shorten(mark) }) }
 }
 

@@ -52,6 +52,7 @@ export default async function AnnouncePage({
       <OrganizeNav active="events" />
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader kicker={t('Tell subscribers')} title={event.title} />
+      {/* Send stays in sight within this element. */}
       <div>
         <p className="mb-6">
           <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}

@@ -83,6 +83,11 @@ export default async function GuestsPage({
       ) : null}
       {mayChangeGuests ? <AddGuestForm action={add} eventId={id} separate={event.separateSeats} /> : null}
       <AttendanceLine withRsvp={guests.counts.came} total={total} past={past} />
+      {onlyOnBoard.length > 0 ? (
+        <p className="mb-4 wrap-anywhere">
+          {tRich('Also on the board: {names}', { names: <bdi>{onlyOnBoard.join(', ')}</bdi> })}
+        </p>
+      ) : null}
       <GuestList
         eventId={id}
         zone={event.timeZone}
@@ -105,11 +110,6 @@ export default async function GuestsPage({
       {walkIns.length > 0 ? (
         <p className="mt-6 wrap-anywhere">
           {tRich('Came without an RSVP: {names}', { names: <bdi>{walkIns.map(({ name }) => name).join(', ')}</bdi> })}
-        </p>
-      ) : null}
-      {onlyOnBoard.length > 0 ? (
-        <p className="mt-6 wrap-anywhere">
-          {tRich('Also on the board: {names}', { names: <bdi>{onlyOnBoard.join(', ')}</bdi> })}
         </p>
       ) : null}
       {edits && event.status === 'published' ? (

@@ -3,9 +3,10 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
-import { getRoleHoldersAndOpenRoles, getSeatsForWaitingHosts } from '#domains/events/roles/queries'
+import { getAbsentModerators, getRoleHoldersAndOpenRoles, getSeatsForWaitingHosts } from '#domains/events/roles/queries'
 import { getSuggestedPeople } from '#domains/people/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -25,6 +26,7 @@ export default async function RolesPage({
   const roles = await getRoleHoldersAndOpenRoles(actor, id)
   if (!roles.ok) return refusedPage(roles.failure)
   const edits = mayEditEvents(actor)
+  const absent = await getAbsentModerators(actor, id)
   return (
     <OrganizeEventLayout
       event={event.value}
@@ -33,6 +35,15 @@ export default async function RolesPage({
       now={new Date()}
       done={(await searchParams).done}
     >
+      {absent.map((name) => (
+        <Notice
+          key={name}
+          tone="warning"
+          title={t('{name} can’t make it, and is still a moderator.', { name })}
+          silent
+          className="mb-6 max-w-[36rem]"
+        />
+      ))}
       <EventRoles
         seatsForHosts={await getSeatsForWaitingHosts(actor, id)}
         suggested={await getSuggestedPeople(actor)}
