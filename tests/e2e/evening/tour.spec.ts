@@ -1,19 +1,16 @@
-import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { button, expectToRead, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { answerField, bottomBar, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
+import { button, expectToRead, press, untilSaved } from '#tests/e2e/evening/people'
+import { Tour } from '#tests/e2e/evening/tour-steps'
+import { answerField, bottomBar, choosePhase } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
-import { awaitConfirmMail, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
+import { awaitConfirmCode, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
 import { OwnSite } from '#tests/support/sites/own-site'
-import { signInByHand } from '#tests/support/sites/site'
 
 // @essential because it is what every newcomer tries first.
 
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
 // Like a reader's site, that one starts with an empty data folder.
-
-const tour = readFileSync('docs/first-event.md', 'utf8').replace(/\s+/g, ' ')
 
 const email = 'vera@example.org'
 const [clocks, queues] = ['Who owns the clock?', 'Queues between friends']
@@ -22,6 +19,7 @@ const answer = 'A full queue should say no'
 
 const newcomerCard = (page: Page) => page.getByRole('region', { name: 'Pull up a chair' })
 
+let tour: Tour
 let site: OwnSite
 /** Takes the tour. */
 let visitor: Page
@@ -30,6 +28,7 @@ let organizer: Page
 let listener: Page
 
 test.beforeEach(async ({ browser }) => {
+  tour = new Tour('docs/first-event.md')
   site = await OwnSite.start('tour')
 
   const aWindow = async () => (await browser.newContext({ baseURL: site.url })).newPage()
@@ -44,20 +43,21 @@ test.afterEach(async ({ browser }) => {
 })
 
 test('the tour leads from a stranger on a topic’s page to published notes, also for a guest who only listens', async () => {
-  await test.step('1. land on a topic, and save a seat', saveSeat)
-  await test.step('2. confirm it in the mailbox', confirm)
-  await test.step('3. propose and vote', vote)
-  await test.step('4. moderate in another browser', moderate)
-  await test.step('5. start the closing round', closeBoard)
-  await test.step('6. publish the notes', publishNotes)
-  await test.step('7. start over', startOver)
+  await test.step('land on a topic, and save a seat', saveSeat)
+  await test.step('confirm it with the code', confirm)
+  await test.step('propose and vote', vote)
+  await test.step('moderate in another browser', moderate)
+  await test.step('discuss a topic', discuss)
+  await test.step('start the closing round', closeBoard)
+  await test.step('publish the notes', publishNotes)
+  await test.step('start over', startOver)
+  tour.expectFinished()
+
   await test.step('run four topics in seconds, with notes on two, and publish four', runFourTopics)
 })
 
-/** A label that the tour must name, so that the manual and this test change together. */
-function fromTour(label: string): string {
-  expect(tour).toContain(`**${label}**`)
-  return label
+function chooseInDropdown(name: string): Promise<void> {
+  return organizer.locator('.dropdown-items').getByRole('button', { name }).click()
 }
 
 /** As a search engine does. The sample's dates, and so its addresses, depend on today. */
@@ -71,24 +71,46 @@ async function saveSeat() {
   await visitor.goto(await findTopicInSitemap())
   await expect(visitor.getByRole('heading', { level: 1 })).toHaveText('Sagas or two-phase commit?')
   await expect(newcomerCard(visitor)).toContainText('A monthly Lean Coffee')
-  await press(newcomerCard(visitor), fromTour('Save a seat'))
+
+  await visitor.goto('/')
+  await tour.press(visitor.getByRole('banner'), 'Notes')
+  await expect(visitor).toHaveURL(/\/notes$/)
+  const topic = visitor.locator('.notes-list-topics a').first()
+  const name = String(await topic.textContent())
+  await tour.step('any topic', () => topic.click())
+  await tour.step('its heading', () => visitor.getByRole('heading', { name }).getByRole('link', { name }).click())
+  await expect(visitor).toHaveURL(/\/notes\/.+\/.+/)
+  await tour.press(newcomerCard(visitor), 'Save a seat')
 
   const form = visitor.locator('#rsvp')
   await expect(form.getByLabel('Your name')).toBeInViewport()
-  await form.getByLabel('Your name').fill('Vera')
-  await form.getByLabel('Email', { exact: true }).fill(email)
-  await form.getByLabel('What should we talk about?').fill(clocks)
+  await tour.step('Fill in the form', async () => {
+    await form.getByLabel('Your name').fill('Vera')
+    await form.getByLabel('Email', { exact: true }).fill(email)
+    await form.getByLabel('What should we talk about?').fill(clocks)
+  })
   await expect(form).toContainText('Anyone on the web can read it.')
-  await press(form, fromTour('Save my seat'))
+  await tour.press(form, 'Save my seat')
   await expectToRead(visitor, 'Check your email')
 }
 
 async function confirm() {
-  await awaitConfirmMail(visitor.request, email)
-  await visitor.goto('/local/mail')
-  await visitor.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click()
-  await visitor.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
-  await press(visitor, fromTour('Confirm'))
+  const code = await awaitConfirmCode(visitor.request, email)
+  const mailbox = await visitor.context().newPage()
+  await tour.step('`/local/mail`', () => mailbox.goto('/local/mail'))
+  await tour.step('Open the email', () =>
+    mailbox.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click(),
+  )
+  await expect(mailbox.frameLocator('iframe').locator('body')).toContainText(code)
+  await tour.use('Code', (label) => visitor.getByLabel(label, { exact: true }).fill(code))
+
+  // The email's link leads to the same page.
+  await mailbox.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
+  await expect(button(mailbox, 'Confirm')).toBeVisible()
+  await expect(visitor).toHaveURL(mailbox.url())
+  await mailbox.close()
+
+  await tour.press(visitor, 'Confirm')
 
   await expectSeatSaved(visitor)
   await awaitSeatMail(visitor.request, email)
@@ -102,13 +124,19 @@ async function confirm() {
 }
 
 async function vote() {
-  await visitor.getByRole('link', { name: fromTour('Vote on topics') }).click()
+  await tour.use('Vote on topics', (name) => visitor.getByRole('link', { name }).click())
   await expect(visitor.getByRole('heading', { name: clocks })).toBeVisible()
-  await untilSaved(visitor, () => propose(visitor, queues))
+  await tour.step('Type another topic', () => visitor.getByLabel('What should we talk about?').fill(queues))
+  await untilSaved(visitor, () => tour.press(visitor, 'Propose'))
+  await expect(visitor.getByRole('heading', { name: queues })).toBeVisible()
 
-  for (const topic of [clocks, queues]) await untilSaved(visitor, () => press(visitor, `Vote for ${topic}`))
+  await tour.use('Vote', async (label) => {
+    for (const topic of [clocks, queues]) await untilSaved(visitor, () => press(visitor, `${label} for ${topic}`))
+  })
   await expectToRead(visitor, /^1 vote left$/)
-  await untilSaved(visitor, () => press(visitor, `Voted. Take back your vote for ${clocks}`))
+  await tour.use('Voted', (label) =>
+    untilSaved(visitor, () => press(visitor, `${label}. Take back your vote for ${clocks}`)),
+  )
   await expectToRead(visitor, /^2 votes left$/)
 
   await listener.goto(visitor.url())
@@ -116,42 +144,57 @@ async function vote() {
 }
 
 async function moderate() {
-  await signInByHand(organizer, 'organizer')
-  await organizer.goto(visitor.url())
-  await untilSaved(organizer, () => press(organizer, fromTour('Start voting')))
-  await press(organizer, fromTour('Start the discussion'))
+  await tour.step("organizer's link", () => organizer.goto('/local/sign-in/organizer'))
+  await tour.press(organizer.getByRole('main'), 'Sign in')
+  await expect(organizer).toHaveURL('/organize')
+  const title = organizer.getByRole('heading').locator(`a[href="/organize/events/${await eventIdOf(visitor)}"]`)
+  await tour.step("next event's title", () => title.click())
+  await expect(organizer).toHaveURL(/\/organize\/events\//)
+  await tour.press(organizer, 'Board')
+  await expect(organizer).toHaveURL(visitor.url())
+  await untilSaved(organizer, () => tour.press(organizer, 'Start voting'))
+}
+
+async function discuss() {
+  await tour.press(organizer, 'Start the discussion')
   await joinBoardAs(listener, 'Gus')
   await expect(button(listener, 'Raise hand')).toBeVisible()
 
-  await organizer.getByLabel(/^Add a note to/).fill(note)
-  await press(organizer, 'Add')
+  await tour.use('Add a note', (label) => organizer.getByLabel(new RegExp(`^${label} to`)).fill(note))
+  await tour.press(organizer, 'Add')
   for (const guest of [visitor, listener]) await expectToRead(guest, note)
 
-  await chooseInTimer(organizer, fromTour('Start thumb vote'))
-  await untilSaved(visitor, () => press(visitor, 'Thumb up: more time'))
+  await tour.press(organizer, 'Timer')
+  await tour.use('Start thumb vote', chooseInDropdown)
+  await tour.step('thumb up', () => untilSaved(visitor, () => press(visitor, 'Thumb up: more time')))
   await expectToRead(organizer, /1 of \d+ voted/)
 
-  await press(organizer, fromTour('Next topic'))
-  await expectToRead(visitor, fromTour('What should we remember?'))
-  await answerField(visitor).fill(answer)
-  await press(visitor, 'Add')
+  await tour.press(organizer, 'Next topic')
+  await tour.use('What should we remember?', async (question) => {
+    await expectToRead(visitor, question)
+    await answerField(visitor).fill(answer)
+  })
+  await tour.press(visitor, 'Add')
   await expectToRead(listener, answer)
 }
 
 async function closeBoard() {
-  await choosePhase(organizer, fromTour('Closing round'))
-  await press(organizer, 'Start closing round')
+  await tour.use('Discussing', (phase) =>
+    organizer.getByRole('button', { name: `Phase of the board: ${phase}` }).click(),
+  )
+  await tour.use('Closing round', chooseInDropdown)
+  await tour.press(organizer, 'Start closing round')
   const eventId = await eventIdOf(organizer)
 
-  for (const [guest, takeaway] of new Map([
-    [visitor, 'Voting was worth it'],
-    [listener, 'Listening was worth it'],
-  ])) {
-    await guest.getByRole('textbox', { name: 'What’s your takeaway?' }).fill(takeaway)
-    await press(guest, 'Add')
-    await guest.getByRole('radio', { name: '4 of 5' }).check()
-    await expectDraft(organizer, eventId).toContain(takeaway)
-  }
+  await tour.use('What’s your takeaway?', (name) => visitor.getByRole('textbox', { name }).fill('Voting was worth it'))
+  await tour.press(visitor, 'Add')
+  await tour.step('Rate the hour', () => visitor.getByRole('radio', { name: '4 of 5' }).check())
+  await expectDraft(organizer, eventId).toContain('Voting was worth it')
+
+  await listener.getByRole('textbox', { name: 'What’s your takeaway?' }).fill('Listening was worth it')
+  await press(listener, 'Add')
+  await listener.getByRole('radio', { name: '4 of 5' }).check()
+  await expectDraft(organizer, eventId).toContain('Listening was worth it')
   await expectToRead(organizer, '2 ratings so far')
 
   await press(organizer, 'Change')
@@ -168,14 +211,14 @@ async function publishNotes() {
   await expect(visitor.locator('#all-topics[open]')).toBeInViewport()
 
   const notesPath = new URL(organizer.url()).pathname.replace(/^\/events(.*)\/board$/, '/notes$1')
-  await press(organizer, fromTour('Edit notes'))
-  await press(organizer, fromTour('Save and publish'))
+  await tour.press(organizer, 'Edit notes')
+  await tour.press(organizer, 'Save and publish')
   await expectToRead(organizer, 'Published. Everyone can read them now.')
 
-  await visitor.goto('/')
-  await button(visitor.getByRole('banner'), fromTour('Notes')).click()
+  await tour.step('home page', () => visitor.goto('/'))
+  await tour.press(visitor.getByRole('banner'), 'Notes')
   await expect(visitor).toHaveURL(/\/notes$/)
-  await visitor.locator(`main a[href="${notesPath}"]`).first().click()
+  await tour.step('your event', () => visitor.locator(`main a[href="${notesPath}"]`).first().click())
   await expect(visitor).toHaveURL(notesPath)
   for (const text of [note, answer, 'Listening was worth it']) await expectToRead(visitor, text)
 }
@@ -183,18 +226,23 @@ async function publishNotes() {
 async function startOver() {
   const dialog = organizer.getByRole('dialog')
 
-  await organizer.goto('/organize')
-  await expectToRead(organizer, 'The board has been used.')
-  await press(organizer, `${fromTour('Start over')}…`)
-  await press(dialog, 'Edit notes')
-  await press(organizer, fromTour('Save and unpublish'))
+  // Organize leads to the same editor.
+  const otherTab = await organizer.context().newPage()
+  await otherTab.goto('/organize')
+  await expectToRead(otherTab, 'The board has been used.')
+  await press(otherTab, 'Start over…')
+  await press(otherTab.getByRole('dialog'), 'Edit notes')
+  await expect(button(otherTab, 'Save and unpublish')).toBeVisible()
+  await otherTab.close()
+
+  await tour.press(organizer, 'Save and unpublish')
   await expectToRead(organizer, 'Unpublished.')
 
-  await press(organizer, fromTour('Open the board'))
-  await press(organizer, 'Start over…')
+  await tour.press(organizer, 'Open the board')
+  await tour.press(organizer, 'Start over…')
   await expect(dialog).toContainText('Topics and votes stay. Notes go.')
   await expect(dialog).toContainText('We’ll delete 4 notes by 3 people. This can’t be undone.')
-  await untilSaved(organizer, () => press(dialog, 'Start over'))
+  await untilSaved(organizer, () => tour.press(dialog, 'Start over'))
   await expect(button(listener, `Vote for ${queues}`)).toBeVisible()
   for (const text of ['From earlier events', 'Open actions']) await expectToRead(organizer, text)
 }
