@@ -68,16 +68,18 @@ const thumbs: [GuestName, ThumbValue][] = [
 /** The topic's takeaway, in the parts that are typed from frame to frame. */
 const answerParts = ['Deduplicate ', 'where ', 'the money ', 'moves, ', 'not in ', 'the queue.']
 
-/** Takes the moderator's board from the votes to a takeaway on the first topic's note. */
-export async function takeBoardFrames(room: Room): Promise<Frame[]> {
+/** Takes the moderator's board from the first topic's start to a takeaway on its note. */
+export async function takeDiscussionFrames(room: Room): Promise<Frame[]> {
   await room.moderator.setViewportSize(size)
 
   const frames: Frame[] = []
-  for (const take of [takeVotes, takeTimebox, takeThumbs, takeAnswer]) frames.push(...(await take(room)))
+  for (const take of [takeTimebox, takeThumbs, takeAnswer]) frames.push(...(await take(room)))
   return frames
 }
 
-async function takeVotes({ moderator, guests, read, send, skip }: Room): Promise<Frame[]> {
+/** Takes the moderator's board while the room votes. */
+export async function takeVotingFrames({ moderator, guests, read, send, skip }: Room): Promise<Frame[]> {
+  await moderator.setViewportSize(size)
   for (const { by, ...topic } of proposals) await send(guests[by], { type: 'propose', ...topic })
   await send(moderator, { type: 'set-phase', phase: 'voting' })
 

@@ -37,12 +37,12 @@ export async function openRoom(browser: Browser, { site, clock, next }: PictureS
 
   const send: Room['send'] = (who, command) => post(who, `${api}/commands`, { id: newId(), ...command })
 
-  // These settings show votes and thumbs as they arrive. Once the event has started, hidden votes stay hidden.
+  // This setting shows thumbs as they arrive.
   await clock.startDay(new Date(next.startsAt.getTime() - 5 * 60_000))
   await clock.stopAt(new Date(next.startsAt.getTime() - 60_000))
   const moderator = await newPage()
   await post(moderator, '/api/local/sign-in', { role: 'organizer' })
-  await send(moderator, { type: 'change-settings', settings: { votesHidden: false, romanVoteSeconds: 0 } })
+  await send(moderator, { type: 'change-settings', settings: { romanVoteSeconds: 0 } })
 
   const guests = {} as Room['guests']
   for (const name of guestNames) {
@@ -66,7 +66,7 @@ export async function openRoom(browser: Browser, { site, clock, next }: PictureS
   }
 }
 
-async function post(who: Page, address: string, data: object): Promise<void> {
+export async function post(who: Page, address: string, data: object): Promise<void> {
   const answer = await who.request.post(address, { data })
   if (!answer.ok()) throw new Error(`${address} answered: ${await answer.text()}`)
 }

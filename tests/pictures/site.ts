@@ -9,7 +9,11 @@ import { ensureProgram } from '../../lib/programs/install.mjs'
 export const readerTimeZone = 'Australia/Sydney'
 
 /** A site with the sample community, its clock, and its next event. */
-export type PictureSite = { site: OwnSite; clock: Clock; next: { id: string; slug: string; startsAt: Date } }
+export type PictureSite = {
+  site: OwnSite
+  clock: Clock
+  next: { id: string; slug: string; seriesId: string; startsAt: Date }
+}
 
 /** Starts a site with its own clock, so that no picture shows the hour at which it was taken. */
 export async function openPictureSite(lifecycle: Lifecycle): Promise<PictureSite> {
@@ -29,7 +33,7 @@ export async function openPictureSite(lifecycle: Lifecycle): Promise<PictureSite
   await lifecycle.open(() => clock.startDay(tomorrowMorning()))
 
   const [next] = await site.rows<PictureSite['next']>(
-    'SELECT id, slug, "startsAt" FROM "Event" WHERE "startsAt" > now() ORDER BY "startsAt"',
+    'SELECT id, slug, "seriesId", "startsAt" FROM "Event" WHERE "startsAt" > now() ORDER BY "startsAt"',
   )
   if (!next) throw new Error('The sample community has no upcoming event.')
 
