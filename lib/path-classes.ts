@@ -49,6 +49,8 @@ const isMailCoverPath: PathClass = (path) => /^\/covers\/[^/]+$/.test(path)
 
 const isUploadedPicturePath: PathClass = (path) => /^\/pictures\/[^/]+$/.test(path)
 
+const isHelpPicturePath: PathClass = (path) => /^\/help\/pictures\/[^/]+$/.test(path)
+
 const isLogoOrIconPath: PathClass = (path) => /^\/(?:logo|[^/]+\.(?:ico|png|svg))$/.test(path)
 
 /** The pictures that the site draws. They are the same for everyone, so the page cache keeps them. */
@@ -82,7 +84,9 @@ const isEventCalendarPath: PathClass = (path) => /^\/events\/[^/]+\/calendar\.ic
 
 /** Of the paths that need a member, those of pages, rather than of files or the API. They lead to the sign-in. */
 export const isPagePath: PathClass = (path) =>
-  ![isApiPath, isOffPath, isMailCoverPath, isUploadedPicturePath, isEventCalendarPath].some((isOther) => isOther(path))
+  ![isApiPath, isOffPath, isMailCoverPath, isUploadedPicturePath, isHelpPicturePath, isEventCalendarPath].some(
+    (isOther) => isOther(path),
+  )
 
 /** Home, events, notes and the library's first page. Links from other sites lead to these. */
 export const isCachedPagePath: PathClass = (path) => /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/.test(path)

@@ -117,6 +117,9 @@ export const paths = {
   mailCover: (eventId: string) => `/covers/${encodePart(eventId)}`,
   generatedCover: (name: string) => `/covers/tables/${encodePart(name)}`,
   storedPicture: (id: string) => `/pictures/${encodePart(id)}`,
+  /** `page` is a file of docs/, without `.md`. */
+  help: (page = '', anchor = '') => `/help${page && `/${page}`}${anchor && `#${anchor}`}`,
+  helpPicture: (name: string) => `/help/pictures/${name}`,
   search: (typed = '', page = 1) => `/search${queryString({ q: typed, page })}`,
   getInvolved: () => '/get-involved',
   /** The URL of a form for offers. `side: 'learn'` requests a talk instead of offering one; `topic` prefills it. */

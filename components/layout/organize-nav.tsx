@@ -1,4 +1,4 @@
-import { BookOpen, CalendarDays, House, Settings, Users } from 'lucide'
+import { BookOpen, CalendarDays, CircleHelp, House, Settings, Users } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
@@ -47,6 +47,7 @@ const sections = perLanguage(
           { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
         ],
       },
+      { name: t('Help'), icon: CircleHelp, pages: [{ key: 'help', label: t('Help'), href: paths.help() }] },
     ] as const,
 )
 
@@ -74,7 +75,9 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
     { key: 'moderators', label: t('Roles'), href: paths.organizeModerators(id) },
     ...(edits ? [{ key: 'messages', label: t('Emails'), href: paths.organizeMessages(id) }] : []),
     { key: 'notes', label: t('Notes'), href: paths.organizeNotes(id) },
-    ...(edits ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }] : []),
+    ...(edits
+      ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }]
+      : [{ key: 'help', label: t('Help'), href: paths.help() }]),
   ]
   return (
     <SectionNav open={edits ? sectionOf('events').name : null}>

@@ -1,7 +1,10 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { TextLink } from '#components/ui/text-link.tsx'
 import type { InboundStatus as Status } from '#domains/mail/rules-inbound'
+import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
 /** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */
@@ -10,8 +13,9 @@ export function InboundMailStatus({ status, zone }: { status: Status; zone: stri
   if (!on)
     return (
       <p className="max-w-[40rem]">
-        {t(
-          'Not yet, so invitations tell guests to cancel on the site. To get calendar replies and bounces, set MAIL_INBOUND_SECRET and follow “Mail providers” in Quorum’s documentation.',
+        {tRich(
+          'Not yet, so invitations tell guests to cancel on the site. To get calendar replies and bounces, set MAIL_INBOUND_SECRET and follow <link>the steps in Help</link>.',
+          { link: <TextLink href={paths.help('mail-providers', 'replies-and-bounces')} /> },
         )}
       </p>
     )

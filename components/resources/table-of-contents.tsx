@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import type { TableOfContentsItems } from '#domains/resources/library/view-library-page'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
@@ -8,12 +9,7 @@ export function EntryTableOfContents({ contents }: { contents: TableOfContentsIt
   if (contents.length < 2) return null
   return (
     <>
-      <details className="fold entry-contents-fold">
-        <summary>{t('Contents')}</summary>
-        <nav aria-label={t('Contents, collapsed')}>
-          <ContentsList contents={contents} />
-        </nav>
-      </details>
+      <CollapsedContents contents={contents} className="entry-contents-fold" />
       <nav aria-label={t('Contents')} className="entry-contents">
         <p className="eyebrow mb-3">{t('Contents')}</p>
         <ContentsList contents={contents} />
@@ -22,9 +18,22 @@ export function EntryTableOfContents({ contents }: { contents: TableOfContentsIt
   )
 }
 
-function ContentsList({ contents }: { contents: TableOfContentsItems }): ReactNode {
+type ListProps = { contents: TableOfContentsItems; lang?: string }
+
+export function CollapsedContents({ className, ...list }: ListProps & { className: string }): ReactNode {
   return (
-    <ol>
+    <details className={cx('fold', className)}>
+      <summary>{t('Contents')}</summary>
+      <nav aria-label={t('Contents, collapsed')}>
+        <ContentsList {...list} />
+      </nav>
+    </details>
+  )
+}
+
+function ContentsList({ contents, lang }: ListProps): ReactNode {
+  return (
+    <ol lang={lang}>
       {contents.map(({ id, text, parts }) => (
         <li key={id}>
           <a dir={directionOf(text)} className="title-link" href={`#${id}`}>

@@ -36,12 +36,14 @@ function ScrollingCode(props: ComponentProps<'pre'>): ReactNode {
   )
 }
 
+/** A group and no landmark, because all tables of a page have the same name. */
 function ScrollingTable(props: ComponentProps<'table'>): ReactNode {
   return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be focusable for keyboard users
-    <section className="prose-scroll" aria-label={tIn('rows and columns', 'Table')} tabIndex={0}>
+    <div role="group" className="prose-scroll" aria-label={tIn('rows and columns', 'Table')} tabIndex={0}>
       <table {...props} />
-    </section>
+    </div>
   )
 }
 

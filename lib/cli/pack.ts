@@ -8,6 +8,7 @@ import { type ImportAliases, importAliases, pathOfAlias } from '#lib/cli/package
 import { archiveFile, metadataFile, type PackageMetadata, packageFolder } from '#lib/cli/package/packed'
 import { readRepositoryAddress, readSourceCommit } from '#lib/cli/package/source-commit'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
+import { listManualFiles } from '#lib/help/files'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
 // and the code that unpacks it. The archive holds:
@@ -67,8 +68,8 @@ await runCommand(async (lifecycle) => {
     )
   rmSync(outputFolder, { recursive: true, force: true })
   for (const path of outside) writePackageFile(path, files.get(path) as Buffer)
-  // Messages on a server cite the manual.
-  for (const path of globSync('docs/*.md', { cwd: root })) writePackageFile(path, readFileSync(join(root, path)))
+  // Outside the archive, because messages on a server cite the manual's files.
+  for (const path of listManualFiles()) writePackageFile(join('docs', path), readFileSync(join(root, 'docs', path)))
   writePackageFile(archiveFile, archiveOf(files))
   printStep(`the package is written, with its build and ${packages.size} npm packages`)
 })

@@ -5,6 +5,7 @@ import { home, root } from '#lib/cli/command/data-folder'
 import { type PackageMetadata, readPackageMetadata, unpackSite } from '#lib/cli/package/packed'
 import { ensureSharpBinary } from '#lib/cli/package/sharp-binary'
 import { isBuilt, markBuildComplete, markBuildInUse } from '#lib/cli/serve/builds'
+import { copyManual } from '#lib/cli/serve/copy-manual'
 import { withLock } from '#lib/db/embedded/lock-file'
 
 // Runs a command of an installed package from a copy in `.data/versions`, because an upgrade replaces the package's
@@ -27,12 +28,15 @@ async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
   const copy = join(version, 'package')
   mkdirSync(versions, { recursive: true })
   await withLock(`${versions}.lock`, async () => {
-    if (isBuilt(version, build)) return
-    rmSync(version, { recursive: true, force: true })
-    unpackSite(root, metadata, copy)
-    // Pages opened before an upgrade still request old assets, which the server looks up in each version's `static`.
-    symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
-    markBuildComplete(version, build)
+    if (!isBuilt(version, build)) {
+      rmSync(version, { recursive: true, force: true })
+      unpackSite(root, metadata, copy)
+      // Pages opened before an upgrade still request old assets, which the server looks up in each version's `static`.
+      symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
+      markBuildComplete(version, build)
+    }
+
+    copyManual(root, copy)
   })
   // The site deletes versions that aren't marked as in use, and this process may be a worker that outlives an upgrade.
   markBuildInUse(version)

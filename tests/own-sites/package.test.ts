@@ -51,7 +51,8 @@ test('a packed site installs into an empty folder, takes an RSVP and imports a w
   expect(JSON.parse(stdout)).toMatchObject({ found: { people: 1 }, counts: { new: 1 } })
   // npm deletes the package when it installs another version. The running site keeps serving pages that no one opened yet.
   await rm(join(site.folder, 'node_modules', 'quorum'), { recursive: true })
-  for (const path of [paths.resources(), paths.about(), paths.picture(), '/favicon.ico'])
+  const help = [paths.help('board'), paths.help('decisions'), paths.helpPicture('phone.png')]
+  for (const path of [paths.resources(), paths.about(), paths.picture(), '/favicon.ico', ...help])
     expect((await fetch(site.url + path)).status, path).toBe(200)
 })
 

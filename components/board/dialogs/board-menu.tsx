@@ -2,6 +2,7 @@
 
 import {
   Bell,
+  CircleHelp,
   ClipboardList,
   Eraser,
   GraduationCap,
@@ -56,6 +57,13 @@ export function BoardMenu(): ReactNode {
         <DialogItem icon={Keyboard} className="not-on-phones" dialog={{ kind: 'shortcuts' }}>
           {t('Shortcuts')}
         </DialogItem>
+        {moderator ? (
+          // A new tab, so that the moderator stays on the board.
+          <a href={paths.help('board')} target="_blank" rel="noopener" className="menu-item">
+            <Icon of={CircleHelp} size={18} />
+            {t('Help')}
+          </a>
+        ) : null}
         {mayStartOver ? (
           <DialogItem icon={Eraser} dialog={{ kind: 'start-over' }}>
             {t('Start over…')}

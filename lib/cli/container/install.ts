@@ -2,6 +2,7 @@ import { chmodSync, cpSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { metadataFile, type PackageMetadata, packageFolder, unpackSite } from '#lib/cli/package/packed'
+import { copyManual } from '#lib/cli/serve/copy-manual'
 import { minimumNodeVersion } from '../../programs/install.mjs'
 import { isSupportedNode } from '../bootstrap/node.mjs'
 
@@ -19,6 +20,7 @@ if (!isSupportedNode()) {
 const [to = ''] = process.argv.slice(2)
 const from = join(root, packageFolder)
 unpackSite(from, JSON.parse(readFileSync(join(from, metadataFile), 'utf8')) as PackageMetadata, to)
+copyManual(from, to)
 for (const path of globSync('node_modules/@img/sharp-{,libvips-}linux-*', { cwd: root }))
   cpSync(join(root, path), join(to, path), { recursive: true })
 chmodSync(join(to, 'lib', 'cli', 'container', 'quorum.mjs'), 0o755)

@@ -62,6 +62,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
   'GET covers/tables/[name]/route.ts': all('/covers/tables/1a48bc-9-04.svg', '200'),
   'GET covers/[eventId]/route.ts': all('/covers/nonsense', '404'),
   'GET translations/[file]/route.ts': all('/translations/de-DE.board.1.json', '200'),
+  'GET (site)/help/pictures/[name]/route.ts': all('/help/pictures/phone.png', '200'),
   'GET logo/route.ts': all('/logo', '404'),
   'GET pictures/[id]/route.ts': { cells: '404', at: ({ unknown }) => `/pictures/${unknown}` },
   'GET local/empty-route/route.ts': all('/local/empty-route', '405'),

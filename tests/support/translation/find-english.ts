@@ -80,27 +80,27 @@ export function englishWordsIn(text: string): string[] {
 const textAttributes = ['aria-label', 'aria-description', 'aria-valuetext', 'title', 'alt', 'placeholder', 'label']
 const codeTags = ['script', 'style', 'code', 'kbd']
 
-/** All texts of a page, also its title, its labels, and what is folded or hidden. */
+/** All texts of a page, also its title, its labels, and what is folded or hidden. Not code, or parts marked as English. */
 export function textsOfHtml(html: string): string[] {
   const texts: string[] = []
-  const open: string[] = []
+  const skipped: boolean[] = []
   let current = ''
   const endText = () => {
-    if (!open.some((tag) => codeTags.includes(tag))) texts.push(current)
+    if (!skipped.includes(true)) texts.push(current)
     current = ''
   }
   new Parser({
     onopentag(tag, attributes) {
       if (tag !== 'wbr') endText()
-      open.push(tag)
-      texts.push(...textAttributes.flatMap((name) => attributes[name] ?? []))
+      if (!skipped.includes(true)) texts.push(...textAttributes.flatMap((name) => attributes[name] ?? []))
+      skipped.push(codeTags.includes(tag) || (tag !== 'html' && attributes.lang === 'en'))
     },
     ontext(text) {
       current += text
     },
     onclosetag(tag) {
       if (tag !== 'wbr') endText()
-      open.pop()
+      skipped.pop()
     },
   }).end(html)
   return texts.filter((text) => text.trim())

@@ -104,14 +104,16 @@ it('says of a draft that its date has passed, or with guests that it didn’t ha
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
   expect(words(createElement(OrganizeNav, { active: 'offers' }))).toBe(
-    'Home Events People All people Messages Offers Conduct reports Library Settings',
+    'Home Events People All people Messages Offers Conduct reports Library Settings Help',
   )
   expect(words(createElement(OrganizeNav, { active: 'mail' }))).toContain(
     'Settings Site Email Integrations Import and export Audit log',
   )
   const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))
-  expect(ofEvent(true)).toBe('Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings')
-  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes')
+  expect(ofEvent(true)).toBe(
+    'Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings Help',
+  )
+  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes Help')
 })
 
 it('names the lists of dead and broken links only while they are open or not empty', () => {
