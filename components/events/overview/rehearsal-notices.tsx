@@ -8,8 +8,11 @@ import { t } from '#lib/translation/t'
 
 type Props = { events: readonly RehearsedEvent[]; namesEvents?: boolean }
 
+/** More notices would push the next event off the screen. Later events have theirs on their overview. */
+const maxNotices = 2
+
 export function RehearsalNotices({ events, namesEvents = false }: Props): ReactNode {
-  return events.map(({ slug, title, startsAt, timeZone }) => (
+  return events.slice(0, maxNotices).map(({ slug, title, startsAt, timeZone }) => (
     <Notice
       key={slug}
       tone="warning"
