@@ -60,7 +60,7 @@ test('does not let an unread body block the next request on the connection', asy
   const length = {
     'content-type': 'multipart/form-data; boundary=x',
     'content-length': String(form.length),
-    'next-action': [...actionIds().values()][0] ?? '',
+    'next-action': actionIds().get('(account)/settings/actions.ts leaveEverywhere') ?? '',
   }
   expect(await speakRaw(base.href, head('/settings', length) + form)).toMatch(/^HTTP\/1\.1 400 /)
 })

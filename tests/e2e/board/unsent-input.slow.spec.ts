@@ -2,7 +2,8 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { bottomBar } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
-import { aMeeting } from '#tests/support/database/dump'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 import { signInAs, signInByApi } from '#tests/support/sites/site'
 
 // Unsent input is kept during reloads and network outages.
@@ -150,7 +151,9 @@ test("a member's first topic survives an outage, and they join before posting an
   const { id, slug } = await aMeeting('Kept early')
   const now = async () => {
     const board = (await (await page.request.get(`/api/boards/${id}`)).json()) as Record<string, object[]>
-    return { people: board.people?.length, topics: board.topics?.length }
+    // The board doesn't list someone who has only begun to type.
+    const joined = await rowsOf(await siteDatabase(), 'SELECT id FROM "Participant" WHERE "boardId" = $1', [id])
+    return { people: joined.length, topics: board.topics?.length }
   }
   await page.goto(`/events/${slug}/board`)
   await expect(page.locator('.connection.on')).toBeVisible()

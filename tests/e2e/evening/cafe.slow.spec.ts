@@ -310,7 +310,8 @@ async function voteWithThumbs() {
   await keepScreen(olga.phone, '21 moderator sees the thumbs')
   await keepScreen(fay.phone, '22 walk-in shows a thumb')
   await expect(button(olga.phone, 'Closing round')).toBeHidden()
-  for (const { phone } of tally.here) await expect(phone.getByText(question)).toBeHidden()
+  // The announcement for screen readers may still contain the question.
+  for (const { phone } of tally.here) await expect(phone.getByText(question, { exact: true })).toBeHidden()
   await moderatorTaps('Add 3 min')
   await unlock(ben)
 }
@@ -404,7 +405,8 @@ async function answerForLastTopic() {
 
 async function publishNotes() {
   const { phone } = olga
-  await tally.expectOnPage(olga, phone, 'onBoard')
+  await expect(phone.getByText(/^\d+ topics? · \d+ minutes?$/)).toBeVisible()
+  await tally.expectOnPage(olga, phone)
   await olga.mail(/^Draft of the notes.*#2/)
   await expectDraft(phone, await eventIdOf(phone)).toContain(`said number ${tally.ratings.size - 1}`)
   await expectDraft(phone, await eventIdOf(phone)).not.toContain(regretted)

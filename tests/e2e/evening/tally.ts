@@ -11,7 +11,6 @@ const wordings = {
   going: /(\d+) (?:people |person )?going/g,
   here: /(\d+) here|People on this board:\s+(\d+)/g,
   came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$|(\d+) in all/gm,
-  onBoard: /minutes? · (\d+) people/g,
   // What a screen reader was told after a vote stays in the page, also once the other device has voted.
   votesLeft: /(?<!Voted\. )(\d+|No) votes? left/g,
   doneVoting: /(\d+ of \d+) done/g,
@@ -101,7 +100,6 @@ export class Tally<Someone extends { name: string }> {
       // While people meet, that includes locked phones.
       here: this.isOver ? this.here.size : room.size,
       came: this.came.size + this.onPaper.size + this.withoutBoard.size,
-      onBoard: this.came.size + this.onPaper.size,
       votesLeft: this.#votesLeftOf(reader) || 'No',
       doneVoting: `${done.length} of ${room.size}`,
       thumbs: `${this.thumbs.size} of ${room.size}`,
