@@ -21,13 +21,14 @@ import {
   openTopicIdsOf,
   topicsMergedInto,
 } from '#domains/board/model/topic-order'
+import { isRecordedInModeratorLog } from '#domains/board/rules/access'
 import { editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#domains/board/rules/carry-over'
 import { hasRun } from '#domains/board/rules/going-back'
 import { boardSizeOf, checkBoardCapacity } from '#domains/board/rules/limits'
 import type { MeetingTimes } from '#domains/board/rules/meeting-time'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#domains/board/rules/policy'
-import { isRecordedInModeratorLog, refusalOfCommand } from '#domains/board/rules/rules'
+import { refusalOfCommand } from '#domains/board/rules/rules'
 import { boardAsRsvpLinkKnowsIt, boardAsSeatKnowsIt } from '#domains/board/rules/seat'
 import { checkEventAllowsStartOver } from '#domains/board/rules/start-over'
 import { checkConflictWithVotes } from '#domains/board/rules/votes'

@@ -11,16 +11,10 @@ import {
   votesAreHidden,
 } from '#domains/board/model/state'
 import { tableNumberOf, tableStateOf } from '#domains/board/model/tables'
-import type { LoggedCommand } from '#domains/board/rules/rules'
+import { accessTo, type LoggedCommand } from '#domains/board/rules/access'
 import { ok, type Result } from '#lib/result'
 import { evolveWithHiddenVotes } from './hidden-votes.ts'
 import type { SystemCommand } from './people.ts'
-
-/**
- * Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again. The
- * others replace or delete texts, which the log doesn't keep.
- */
-const withoutUndo: readonly Logged['type'][] = ['set-tables', 'name-table', 'edit-topic', 'start-over']
 
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function withModeratorLogEntry(
@@ -33,8 +27,7 @@ export function withModeratorLogEntry(
   if (events.length === 0) return events
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
   const act = { kind, by: by || null, target: logEntryTargetOf(command), ...logFieldsOfParking(command, events) }
-  if (withoutUndo.includes(command.type))
-    return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
+  if (accessTo(command.type).noUndo) return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}

@@ -1,4 +1,3 @@
-import type { BoardCommand } from '#domains/board/model/schema'
 import { type Board, type Instant, type Meeting, meetingHasEnded } from '#domains/board/model/state'
 import { dayMs } from '#lib/time/lengths'
 
@@ -12,9 +11,4 @@ export function isResting(
   now: Instant,
 ): boolean {
   return stage !== 'closed' && meetingHasEnded({ ...meeting, hasNotes: false }, now - dayMs)
-}
-
-/** The commands that authors may still send to a resting board. */
-export function withdrawsText({ type }: BoardCommand): boolean {
-  return type === 'withdraw-topic' || type === 'remove-line' || type === 'remove-takeaway'
 }

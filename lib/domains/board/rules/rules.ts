@@ -3,6 +3,7 @@ import type { BoardCommand } from '#domains/board/model/schema'
 import type { Hideable, Id, Instant } from '#domains/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { accessTo } from './access.ts'
 import {
   checkAddTopicTakeaway,
   checkChangeOwnTakeaway,
@@ -36,110 +37,6 @@ import {
   checkVote,
 } from './votes.ts'
 
-type CommandType = BoardCommand['type']
-
-/** Who may send a command, and when. */
-type Access = {
-  /** Who may send the command. `table` means moderators and, in a split room, also the people at that table. */
-  by: 'participants' | 'table' | 'moderators'
-  /** The command is recorded in the moderator log, where most can be undone. */
-  logged?: true
-  /** The command also works on a closed board. */
-  closed?: true
-  /** Moderators may send the command at any time, even without joining the board. */
-  anytime?: true
-}
-
-/**
- * The access rule of each command. Calling on a speaker (`call-on`) is not logged: it is so frequent that it would
- * always be the action that Undo reverts. `undo` works on a closed board, since closing can be undone.
- */
-const ACCESS = {
-  propose: { by: 'participants' },
-  'carry-in': { by: 'participants' },
-  'edit-topic': { by: 'participants' },
-  'withdraw-topic': { by: 'participants' },
-  'remove-topic': { by: 'moderators', logged: true },
-  'offer-intro': { by: 'participants' },
-  'withdraw-intro': { by: 'participants' },
-  'park-topic': { by: 'moderators', logged: true },
-  'unpark-topic': { by: 'moderators', logged: true },
-  'return-topic': { by: 'moderators', logged: true },
-  'move-topic': { by: 'moderators', logged: true },
-  'merge-topics': { by: 'moderators', logged: true },
-  'unmerge-topic': { by: 'moderators', logged: true },
-  'drop-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
-  'carry-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
-  rate: { by: 'participants', closed: true },
-  'set-takeaway': { by: 'participants', closed: true },
-  'remove-takeaway': { by: 'participants', closed: true },
-  'add-topic-takeaway': { by: 'participants', closed: true },
-  'change-name': { by: 'participants', closed: true },
-
-  vote: { by: 'participants' },
-  unvote: { by: 'participants' },
-  'set-done': { by: 'participants' },
-  'fresh-ballots': { by: 'moderators', logged: true },
-  'set-paper-voters': { by: 'moderators', logged: true },
-  'set-paper-votes': { by: 'moderators', logged: true },
-
-  'set-phase': { by: 'moderators', logged: true },
-  reopen: { by: 'moderators', logged: true, closed: true, anytime: true },
-  'start-over': { by: 'moderators', logged: true, closed: true, anytime: true },
-  'start-clock': { by: 'moderators', logged: true },
-  'stop-clock': { by: 'moderators', logged: true },
-  'change-settings': { by: 'moderators', logged: true },
-  'lock-board': { by: 'moderators', logged: true },
-  'unlock-board': { by: 'moderators', logged: true },
-  'take-over': { by: 'participants', logged: true },
-  'renew-code': { by: 'moderators', logged: true },
-  undo: { by: 'table', closed: true },
-
-  'set-tables': { by: 'moderators', logged: true },
-  'name-table': { by: 'moderators', logged: true },
-  sit: { by: 'participants' },
-  'start-topic': { by: 'table', logged: true },
-  'pause-timebox': { by: 'table', logged: true },
-  'resume-timebox': { by: 'table', logged: true },
-  'extend-timebox': { by: 'table', logged: true },
-  'end-timebox': { by: 'table', logged: true },
-  'continue-topic': { by: 'table', logged: true },
-  'finish-topic': { by: 'table', logged: true },
-  'next-topic': { by: 'table', logged: true },
-  'hold-outcome': { by: 'table', logged: true },
-  thumb: { by: 'participants' },
-  'raise-hand': { by: 'participants' },
-  'lower-hand': { by: 'participants' },
-  'call-on': { by: 'table' },
-
-  'add-line': { by: 'participants' },
-  'edit-line': { by: 'participants' },
-  'remove-line': { by: 'participants', closed: true },
-
-  'remove-participant': { by: 'moderators', logged: true },
-  'readmit-participant': { by: 'moderators', logged: true },
-  'make-moderator': { by: 'moderators', logged: true },
-  'end-moderator': { by: 'moderators', logged: true },
-  hide: { by: 'moderators', logged: true, anytime: true },
-  restore: { by: 'moderators', logged: true, anytime: true },
-} as const satisfies Record<CommandType, Access>
-
-export const accessTo = (type: CommandType): Access => ACCESS[type]
-
-export type LoggedCommand = Extract<
-  BoardCommand,
-  { type: { [T in CommandType]: (typeof ACCESS)[T] extends { logged: true } ? T : never }[CommandType] }
->
-
-export function isRecordedInModeratorLog(command: BoardCommand): command is LoggedCommand {
-  return accessTo(command.type).logged === true
-}
-
-/** Whether moderators may send this command at any time, also without joining the board. */
-export function isAllowedAnytime(type: CommandType): boolean {
-  return accessTo(type).anytime === true
-}
-
 /** Why this command is refused now, or null. Server and browser use the same function. `now` is the server's time. */
 export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
   const code = checkAccess(situation, command.type) ?? checkCommandRule(situation, command, now)
@@ -154,7 +51,7 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
   return code === null ? null : refuse(code)
 }
 
-function checkAccess(situation: Situation, type: CommandType): RefusalCode | null {
+function checkAccess(situation: Situation, type: BoardCommand['type']): RefusalCode | null {
   const { by, closed, anytime } = accessTo(type)
   if (anytime && situation.moderator) return null
   if (situation.stage === 'closed' && !closed) return 'board-closed'

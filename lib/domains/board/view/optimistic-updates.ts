@@ -7,10 +7,11 @@ import {
   isHiddenUntilVoting,
   type ThumbValue,
 } from '#domains/board/model/state'
+import type { LoggedCommand } from '#domains/board/rules/access'
 import { countUndiscussedTopics, editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import type { Progress } from '#domains/board/rules/going-back'
 import type { Situation } from '#domains/board/rules/rule-input-types'
-import { type LoggedCommand, refusalOfCommand } from '#domains/board/rules/rules'
+import { refusalOfCommand } from '#domains/board/rules/rules'
 import { ok, type Result } from '#lib/result'
 import { withClosingRound } from './patch.ts'
 import { secretText } from './secret-topics.ts'

@@ -3,6 +3,7 @@ import type { Claim } from '#domains/board/context/guest-cookie'
 import type { JoinCommand, SystemCommand } from '#domains/board/decide/people'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Board, Hideable, Id } from '#domains/board/model/state'
+import { accessTo } from '#domains/board/rules/access'
 import { earlierTopicKey, type Sources } from '#domains/board/rules/carry-over'
 import { countedIdsForThumbVote } from '#domains/board/rules/thumb-vote'
 import type { Identity } from '#domains/board/store/identities'
@@ -142,10 +143,6 @@ export function earlierTopicRefsOf(
   return [...live]
 }
 
-const mayWriteToEvent = ['set-phase', 'change-settings', 'undo', 'reopen', 'start-over']
-/** Saving notes can lock the board after the notes, and these do the reverse. The event's lock keeps the two apart. */
-const mayWriteToNotes = ['remove-line', 'remove-takeaway']
-
 export function needsEventLock(request: BoardRequest): boolean {
-  return request.type === 'command' && [...mayWriteToEvent, ...mayWriteToNotes].includes(request.command.type)
+  return request.type === 'command' && accessTo(request.command.type).locksEvent === true
 }

@@ -15,11 +15,11 @@ import {
   meetingHasEnded,
   type Participant,
 } from '#domains/board/model/state'
+import { accessTo } from '#domains/board/rules/access'
 import type { Sources } from '#domains/board/rules/carry-over'
 import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#domains/board/rules/meeting-time'
 import { isPrivate, moderatesThisBoard, tookPart } from '#domains/board/rules/policy'
-import { isResting, withdrawsText } from '#domains/board/rules/resting'
-import { isAllowedAnytime } from '#domains/board/rules/rules'
+import { isResting } from '#domains/board/rules/resting'
 import type { Identity } from '#domains/board/store/identities'
 import type { AcceptedCommand, Answer, StoredBoard } from '#domains/board/store/read'
 import type { CommandLogEntry } from '#domains/board/store/write'
@@ -127,7 +127,8 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer) return earlierAnswer
 
-    const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
+    const access = accessTo(command.type)
+    const bypassesChecks = access.anytime && who?.moderator === true
     const closed = this.#refuseForEventStatus(command, who)
     if (closed) return closed
 
@@ -137,7 +138,7 @@ export class CommandBatch {
     if (!isMember && !me) return refuseNotJoined(claim)
 
     const rests = this.#restsFor(who)
-    if (rests && !withdrawsText(command)) return refuse('event-over')
+    if (rests && !access.resting) return refuse('event-over')
 
     const before = this.#board
     const moderator = who?.moderator === true || (!rests && moderatesThisBoard(this.#board, me, seatBrowser))
@@ -158,9 +159,8 @@ export class CommandBatch {
     }
 
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
-    // These don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
-    // when it opens, `start-over`, and a topic submitted with an RSVP, which has no cookie.
-    const countsAsAttendance = !['set-done', 'start-over'].includes(command.type) && senderKeyOf(claim) !== null
+    // A topic submitted with an RSVP has no cookie, and doesn't count as attending the meeting.
+    const countsAsAttendance = !access.noAttendance && senderKeyOf(claim) !== null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
@@ -176,7 +176,7 @@ export class CommandBatch {
 
   /** Moderators can still hide texts and the like on the board of a canceled event, but not delete its notes. */
   #refuseForEventStatus({ type }: BoardCommand, who: Identity | null): Result<never> | null {
-    const isExempt = who?.moderator && isAllowedAnytime(type) && type !== 'start-over'
+    const isExempt = who?.moderator && accessTo(type).canceled
     return isExempt && isPublicEvent({ status: this.#status }) ? null : refuseIfCanceledOrDraft(this.#status, who)
   }
 
