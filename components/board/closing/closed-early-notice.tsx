@@ -9,8 +9,8 @@ import { mayReopen } from '#components/board/seat/people.ts'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
 
-/** On a board that was closed before its event. If a discussion `wasHeld`, the page's main button leads to its notes. */
-export function ClosedEarlyNotice({ wasHeld }: { wasHeld: boolean }): ReactNode {
+/** On a board that was closed before its event. If the page `offersFollowUp`, its main button leads to the notes. */
+export function ClosedEarlyNotice({ offersFollowUp }: { offersFollowUp: boolean }): ReactNode {
   const offersReopen = useBoard(mayReopen)
   const offersStartOver = useMayStartOver()
   const openDialog = useDialog()
@@ -25,7 +25,7 @@ export function ClosedEarlyNotice({ wasHeld }: { wasHeld: boolean }): ReactNode 
     <div className="board-notice col-span-full flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
       <p>{t('This event hasn’t started yet, but its board is closed.')}</p>
       <div className="needs-script flex flex-wrap gap-2">
-        <CommandButton variant={wasHeld ? 'secondary' : 'primary'} size="small" command={{ type: 'reopen' }}>
+        <CommandButton variant={offersFollowUp ? 'secondary' : 'primary'} size="small" command={{ type: 'reopen' }}>
           {t('Reopen the board')}
         </CommandButton>
         {offersStartOver ? (

@@ -26,8 +26,11 @@ import { NextSeatOffer } from './next-seat-offer.tsx'
 import { TimeSpent } from './time-spent.tsx'
 import { TopicGroup } from './topic-group.tsx'
 
-/** `isEarly`: the board was closed before its event, or the event was moved. */
-function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
+/**
+ * `isEarly`: the board was closed before its event, or the event was moved. `offersFollowUp`: the page has the takeaway,
+ * the rating, the notes and the next date, which an early board has only if it reached a topic.
+ */
+function useClosedState(): { isEarly: boolean; offersFollowUp: boolean } {
   const event = useBoardEvent()
   const { practice } = useBoardLive()
   const hasStarted = useTimeHasCome(Date.parse(event.startsAt))
@@ -35,21 +38,21 @@ function useClosedState(): { isEarly: boolean; wasHeld: boolean } {
   const closedInMeeting = useBoard((state) => wasClosedInMeeting(state, event))
 
   const isEarly = !practice && !hasStarted && !closedInMeeting
-  return { isEarly, wasHeld: !isEarly || hasReachedTopic }
+  return { isEarly, offersFollowUp: !isEarly || hasReachedTopic }
 }
 
 /** The closed board: the closing round, and beside it the summary. `children` offers the notes by email. */
 export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode {
   const { next, nextSeat } = useBoardEvent()
-  const { isEarly, wasHeld } = useClosedState()
+  const { isEarly, offersFollowUp } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
   return (
     <div className="board-body board-closed">
-      {isEarly && !cancelled ? <ClosedEarlyNotice wasHeld={wasHeld} /> : null}
+      {isEarly && !cancelled ? <ClosedEarlyNotice offersFollowUp={offersFollowUp} /> : null}
       <ClosingRound
-        wasHeld={wasHeld}
-        seatOffer={wasHeld && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
-        notesOffer={wasHeld ? children : null}
+        offersFollowUp={offersFollowUp}
+        seatOffer={offersFollowUp && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
+        notesOffer={offersFollowUp ? children : null}
       />
       <div className="closed-side">
         <TimeSpent />
@@ -58,9 +61,9 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           <OwnVotesSummary />
         </div>
         <BoardOutcomeList />
-        {wasHeld ? <RatingResult /> : null}
-        {wasHeld ? <NotesStatus place="side" /> : null}
-        <NextEventCard next={wasHeld ? next : null} />
+        {offersFollowUp ? <RatingResult /> : null}
+        {offersFollowUp ? <NotesStatus place="side" /> : null}
+        <NextEventCard next={offersFollowUp ? next : null} />
       </div>
     </div>
   )
@@ -84,12 +87,12 @@ function AllTopicsAndNotes(): ReactNode {
 /** The bar's content on the closed board: the rating, and the way to the notes. */
 export function ClosedBar(): ReactNode {
   const { practice } = useBoardLive()
-  const { wasHeld } = useClosedState()
+  const { offersFollowUp } = useClosedState()
   return (
     <>
-      {wasHeld ? <RatingScale /> : null}
+      {offersFollowUp ? <RatingScale /> : null}
       <BarMiddle />
-      {wasHeld && !practice ? <NotesButtons /> : null}
+      {offersFollowUp && !practice ? <NotesButtons /> : null}
     </>
   )
 }

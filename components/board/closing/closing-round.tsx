@@ -19,11 +19,11 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
-type Props = { wasHeld: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
+type Props = { offersFollowUp: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
 
 /** The closing round on the café table: a pile of questions, and after it the viewer's own sentences. */
-export function ClosingRound({ wasHeld, seatOffer, notesOffer }: Props): ReactNode {
-  const mayWrite = useMayWriteTakeaway() && wasHeld
+export function ClosingRound({ offersFollowUp, seatOffer, notesOffer }: Props): ReactNode {
+  const mayWrite = useMayWriteTakeaway() && offersFollowUp
   const hasTakeaways = useBoard(({ view }) => Boolean(view.closing?.length))
   const pile = usePile(mayWrite)
   const hasJustTurned = useJustChanged(pile.ids[0] ?? '', doubleTapMs)
@@ -41,7 +41,7 @@ export function ClosingRound({ wasHeld, seatOffer, notesOffer }: Props): ReactNo
       <div className={cx('stage-table closing-table', hasJustTurned && 'just-turned')}>
         {isDone ? <OwnSentences onOpen={pile.open} /> : <QuestionPile pile={pile} />}
         {mayWrite || hasTakeaways ? null : <h2 className="stage-title heading-tight">{t('This board is closed.')}</h2>}
-        {wasHeld ? <WhyNoTakeaway /> : null}
+        {offersFollowUp ? <WhyNoTakeaway /> : null}
         {notesOffer ? <NotesOffer isFolded={isAsking}>{notesOffer}</NotesOffer> : null}
         {seatOffer}
         <TakeawayList includesOwn={!isDone} />

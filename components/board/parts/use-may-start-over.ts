@@ -3,7 +3,7 @@
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { isAppointedModerator } from '#components/board/seat/people.ts'
 import { useTimeHasCome } from '#components/board/stage/use-server-time.ts'
-import { hasReachedDiscussion } from '#domains/board/rules/start-over'
+import { hasSomethingToStartOver } from '#domains/board/rules/start-over'
 import { meetingOpensAt } from '#domains/events/rules-meeting-time'
 import { useBoardEvent } from './event-context.tsx'
 
@@ -12,7 +12,7 @@ export function useMayStartOver(): boolean {
   const { practice } = useBoardLive()
   const hasOpened = useTimeHasCome(+meetingOpensAt(useBoardEvent()))
   const isAppointed = useBoard(isAppointedModerator)
-  const wasRehearsed = useBoard(({ view }) => !view.cancelled && hasReachedDiscussion(view.phase, view))
+  const wasRehearsed = useBoard(({ view }) => !view.cancelled && hasSomethingToStartOver(view.phase, view))
 
   return isAppointed && wasRehearsed && !hasOpened && !practice
 }

@@ -1,5 +1,5 @@
 import type { Id, Phase } from '#domains/board/model/state'
-import { hasReachedDiscussion } from '#domains/board/rules/start-over'
+import { hasSomethingToStartOver } from '#domains/board/rules/start-over'
 import { meetingOpensAt } from '#domains/events/rules-meeting-time'
 import { db } from '#lib/db/client'
 
@@ -29,6 +29,6 @@ export async function getRehearsedEvents(onlyId: Id | null = null): Promise<Rehe
      ORDER BY e."startsAt", e."id"`
 
   return rows
-    .filter((row) => row.now < meetingOpensAt(row) && hasReachedDiscussion(row.phase, row))
+    .filter((row) => row.now < meetingOpensAt(row) && hasSomethingToStartOver(row.phase, row))
     .map(({ slug, title, startsAt, timeZone }) => ({ slug, title, startsAt, timeZone }))
 }

@@ -5,6 +5,7 @@ import { type RefusalCode, refuse } from '#domains/board/model/refusals'
 import type { BoardCommand } from '#domains/board/model/schema'
 import {
   type Board,
+  hasRun,
   type Id,
   type Instant,
   type Participant,
@@ -24,7 +25,6 @@ import {
 import { isRecordedInModeratorLog } from '#domains/board/rules/access'
 import { editsOnlyTitle } from '#domains/board/rules/after-meeting'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#domains/board/rules/carry-over'
-import { hasRun } from '#domains/board/rules/going-back'
 import { boardSizeOf, checkBoardCapacity } from '#domains/board/rules/limits'
 import type { MeetingTimes } from '#domains/board/rules/meeting-time'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#domains/board/rules/policy'
@@ -397,9 +397,9 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
  * otherwise in the phase of collecting topics.
  */
 function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
-  const resumesDiscussion =
+  const reopensInDiscussion =
     started && [...board.topics.values()].some((topic) => topic.discussedOrder !== null || hasRun(topic))
-  const phase = resumesDiscussion ? 'discussing' : 'collecting'
+  const phase = reopensInDiscussion ? 'discussing' : 'collecting'
   return { type: 'phase-set', phase, ...stageAndPermissionsOfPhase(phase, 'before', board.settings), at }
 }
 

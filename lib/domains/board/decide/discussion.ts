@@ -12,7 +12,7 @@ import {
   timeboxSeconds,
 } from '#domains/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#domains/board/model/tables'
-import { isRealDiscussion, isUntouched, progressOfBoard } from '#domains/board/rules/going-back'
+import { isUntouched, parksUntouchedTopic, progressOfBoard } from '#domains/board/rules/going-back'
 import { headCountOf, OVERRULE_MS, thumbVoteOutcomeOf } from '#domains/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#domains/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
@@ -196,7 +196,7 @@ function eventInsteadOfFinishing(
   const progress = progressOfBoard(board)
   if (!isUntouched(progress, topicId, at)) return null
   if (phase === 'collecting' || phase === 'voting') return 'start-taken-back'
-  return isRealDiscussion(progress, at) ? 'topic-parked' : null
+  return parksUntouchedTopic(progress, at) ? 'topic-parked' : null
 }
 
 function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {

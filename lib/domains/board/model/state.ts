@@ -323,6 +323,11 @@ export function stageAndPermissionsOfPhase(
   }
 }
 
+/** Whether a topic has had time in the discussion, even if it was parked or put back on the list since. */
+export function hasRun({ spentMs }: { spentMs: number }): boolean {
+  return spentMs > 0
+}
+
 /** Whether the votes are final in this phase. */
 export function votingHasEnded(phase: Phase): boolean {
   return phase === 'discussing' || phase === 'closed'

@@ -1,7 +1,6 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
-import type { Id, Instant, TopicStatus } from '#domains/board/model/state'
+import { hasRun, type Id, type Instant, type TopicStatus } from '#domains/board/model/state'
 import { dayMs } from '#lib/time/lengths'
-import { hasRun } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'

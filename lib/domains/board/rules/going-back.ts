@@ -1,4 +1,4 @@
-import { type Board, type Current, findLine, type Id, type Instant } from '#domains/board/model/state'
+import { type Board, type Current, findLine, hasRun, type Id, type Instant } from '#domains/board/model/state'
 import { runningTopicsOf } from '#domains/board/model/tables'
 import { minuteMs } from '#lib/time/lengths'
 import { actsSinceStartOver } from './start-over.ts'
@@ -50,17 +50,12 @@ export function isUntouched(progress: Progress, topicId: Id, now: Instant): bool
   return !hasRunLonger && ![...progress.lines, ...progress.rounds].some((item) => item.topicId === topicId)
 }
 
-/** Whether a topic has a note or ran two minutes. Only then does the API's `keepUntouched` park a topic. */
-export function isRealDiscussion(progress: Progress, now: Instant): boolean {
+/** Whether the API's `keepUntouched` parks a topic instead of finishing it: once any has a note, or ran two minutes. */
+export function parksUntouchedTopic(progress: Progress, now: Instant): boolean {
   return (
     progress.lines.length > 0 ||
     progress.topics.some((topic) => timeSpentOn(progress, topic, now) >= REAL_DISCUSSION_MS)
   )
-}
-
-/** Whether a topic has had time in the discussion, even if it was parked or put back on the list since. */
-export function hasRun({ spentMs }: { spentMs: number }): boolean {
-  return spentMs > 0
 }
 
 /** Whether a topic counts as reached in the notes: it was finished, or it has run and has a visible note. */

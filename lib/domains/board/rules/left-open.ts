@@ -27,14 +27,17 @@ export type AutoCloseFacts = {
 
 /** Whether a board was forgotten after its meeting, and should close by itself now. */
 export function isDueToAutoClose(board: Board, { status, endsAt, lastCommandAt, now }: AutoCloseFacts): boolean {
-  if (board.stage === 'closed' || !isPublishedEvent({ status }) || !hasDiscussionBegun(board)) return false
+  if (board.stage === 'closed' || !isPublishedEvent({ status }) || !qualifiesForAutoClose(board)) return false
   if (!isLeftOpen(endsAt, now) || now > endsAt + AUTO_CLOSE_PERIOD_MS) return false
 
   return lastCommandAt !== null && now >= lastCommandAt + QUIET_MS
 }
 
-/** The phase alone doesn't tell: a board can go back to voting, or be reopened for collecting topics. */
-function hasDiscussionBegun({ phase, topics, acts }: Board): boolean {
+/**
+ * Only a board whose discussion began, and wasn't undone, closes by itself. The phase alone doesn't tell: a board can go
+ * back to voting, or be reopened for collecting topics.
+ */
+function qualifiesForAutoClose({ phase, topics, acts }: Board): boolean {
   if (phase === 'discussing') return true
   if ([...topics.values()].some(({ discussedOrder }) => discussedOrder !== null)) return true
 

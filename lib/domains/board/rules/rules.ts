@@ -24,7 +24,7 @@ import {
   checkRevokeModeratorRole,
 } from './people.ts'
 import type { Situation } from './rule-input-types.ts'
-import { hasReachedDiscussion } from './start-over.ts'
+import { hasSomethingToStartOver } from './start-over.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import {
@@ -271,7 +271,7 @@ function checkSetPhase(
 
 function checkStartOver({ me, phase, progress }: Situation): RefusalCode | null {
   if (me?.deputy) return 'not-for-deputies'
-  return hasReachedDiscussion(phase, progress()) ? null : 'nothing-to-start-over'
+  return hasSomethingToStartOver(phase, progress()) ? null : 'nothing-to-start-over'
 }
 
 function checkUndo(situation: Situation, actId: Id): RefusalCode | null {

@@ -1,5 +1,5 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
-import { type Instant, type Phase, votingHasEnded } from '#domains/board/model/state'
+import { hasRun, type Instant, type Phase, votingHasEnded } from '#domains/board/model/state'
 import { type MeetingTimes, meetingHasOpened } from './meeting-time.ts'
 
 // When a board that was tried before its event can start over.
@@ -12,11 +12,11 @@ export function actsSinceStartOver<Act extends { kind: string }>(acts: readonly 
 type History = { topics: readonly { spentMs: number }[]; acts: readonly { kind: string }[] }
 
 /**
- * Whether a board was in the discussion or closed. Going back or Undo doesn't change that, since they leave notes and
- * attendance behind. An imported board has no log.
+ * Whether Start over has something to clear: the board was in the discussion or closed. Going back or Undo doesn't
+ * change that, since they leave notes and attendance behind. An imported board has no log.
  */
-export function hasReachedDiscussion(phase: Phase, { topics, acts }: History): boolean {
-  if (votingHasEnded(phase) || topics.some(({ spentMs }) => spentMs > 0)) return true
+export function hasSomethingToStartOver(phase: Phase, { topics, acts }: History): boolean {
+  if (votingHasEnded(phase) || topics.some(hasRun)) return true
 
   return actsSinceStartOver(acts).some(({ kind }) => kind === 'phase-discussing' || kind === 'phase-closed')
 }

@@ -1,6 +1,7 @@
 import {
   authorsAreHidden,
   type Board,
+  hasRun,
   type Id,
   isHiddenUntilVoting,
   shownTitleOf,
@@ -8,7 +9,7 @@ import {
   votesAreHidden,
 } from '#domains/board/model/state'
 import { countVotes, introducerOf, sortTopics, type Votes } from '#domains/board/model/topic-order'
-import { hasRun, wasReached } from '#domains/board/rules/going-back'
+import { wasReached } from '#domains/board/rules/going-back'
 import { seesNames, type ViewKind } from '#domains/board/rules/policy'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { TopicView } from './schemas.ts'

@@ -89,7 +89,7 @@ const withTeaAnswered = act(discussingTea(), by('bo'), {
 })
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
 const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) =>
-  wordsOf(shownTo(who, board, ClosingRound, { wasHeld: true }))
+  wordsOf(shownTo(who, board, ClosingRound, { offersFollowUp: true }))
 
 it('asks participants for a takeaway until they have one, and shows their own first', () => {
   expect(round(null, closed(withTeaAnswered))).toBe('This board is closed.')
@@ -111,7 +111,7 @@ it('offers the notes by a link below the pile, and by their form after it', () =
 
 it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a moderator hide it: %o', (settings) => {
   const board = say(closed(withTopics(aBoard(settings))), 'ana', 'Brew')
-  const hasMenu = (who: string) => shownTo(who, board, ClosingRound, { wasHeld: true }).includes('More for Brew')
+  const hasMenu = (who: string) => shownTo(who, board, ClosingRound, { offersFollowUp: true }).includes('More for Brew')
   const sheet = (who: string) => wordsOf(shownTo(who, board, TakeawaySheet, { lineId: 'Brew' }))
   expect(['ana', 'mo', 'bo'].map(hasMenu)).toEqual([true, true, false])
   expect(['ana', 'mo', 'bo'].map(sheet)).toEqual(['Brew Edit your takeaway Take back', 'Brew Hide', 'Brew'])
@@ -119,7 +119,7 @@ it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a 
 
 it('shows no name or avatar beside a takeaway under the Chatham House Rule', () => {
   const board = say(closed(withTopics(aBoard({ chathamHouse: true }))), 'ana', 'Brew')
-  expect(shownTo('mo', board, ClosingRound, { wasHeld: true })).not.toMatch(/\bAna\b|data-initials/)
+  expect(shownTo('mo', board, ClosingRound, { offersFollowUp: true })).not.toMatch(/\bAna\b|data-initials/)
   expect(round('ana', board)).toBe('The whole hour Brew')
 })
 

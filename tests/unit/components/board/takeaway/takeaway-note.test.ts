@@ -115,7 +115,7 @@ describe('the closing round', () => {
     return act(proposed, mo, { type: 'next-topic', id: `box of ${id}`, topicId: id }, end)
   }, onNaps())
   const words = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana', now = end) =>
-    wordsOf(drawn(board, who, createElement(ClosingRound, { wasHeld: true }), now))
+    wordsOf(drawn(board, who, createElement(ClosingRound, { offersFollowUp: true }), now))
 
   it('asks about the whole hour, the last topic and one more, if they are visible and have no takeaway', () => {
     const lastAnswered = act(onFourth, bo, { type: 'add-line', topicId: 'rye', kind: 'takeaway', text: 'Dark' })
@@ -137,7 +137,7 @@ describe('the closing round', () => {
 
   it('has one field and one button, for a day and for those who took part', () => {
     const board = close(attended(onNaps()))
-    const html = drawn(board, 'ana', createElement(ClosingRound, { wasHeld: true }), end)
+    const html = drawn(board, 'ana', createElement(ClosingRound, { offersFollowUp: true }), end)
 
     expect(html.match(/<textarea|<button/g)).toEqual(['<textarea', '<button'])
     expect(words(board)).toMatch(/^The whole hour 1 of 3 What’s your takeaway\? Skip/)
