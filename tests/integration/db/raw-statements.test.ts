@@ -1,0 +1,54 @@
+// @essential because a renamed column must fail `npm test`, although a statement’s own test may be a slow one.
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the examples are source code
+import { Client } from 'pg'
+import { expect, it, onTestFinished } from 'vitest'
+import { env } from '#lib/env'
+import { prepareAll, rawStatementsIn, readRawStatements } from './raw-statements.ts'
+
+async function connect(): Promise<Client> {
+  const client = new Client(env().databaseUrl)
+  await client.connect()
+  onTestFinished(() => client.end())
+  return client
+}
+
+const prepareCode = async (...lines: string[]) =>
+  prepareAll(await connect(), rawStatementsIn('lib/a.ts', lines.join('\n')))
+
+it('prepares at least two thirds of the source’s raw statements, and finds no fault', async () => {
+  const statements = readRawStatements()
+  const { prepared, faults } = await prepareAll(await connect(), statements)
+
+  expect(faults).toEqual([])
+  expect(statements.length).toBeGreaterThan(400)
+  expect(prepared / statements.length, `${prepared} of ${statements.length} were prepared`).toBeGreaterThanOrEqual(
+    2 / 3,
+  )
+})
+
+it.each([
+  ['a column', 'tx.$queryRaw<Row[]>`${prepared} SELECT "headline" FROM "Event" WHERE "id" = ${id}::uuid`', 'headline'],
+  ['a column in a constant', 'tx.$queryRaw`SELECT 1 FROM "Event" ${hasHeadline}`', 'headline'],
+  ['a table', 'tx.$executeRaw`DELETE FROM "Meeting" WHERE "id" = ${id}::uuid`', 'Meeting'],
+  ['an alias', 'tx.$queryRaw`SELECT meeting."id" FROM "Event" e WHERE e."id" = ${id}::uuid`', 'meeting'],
+  ['a function', 'client.query(\'SELECT event_is_secret(e) FROM "Event" e\')', 'event_is_secret'],
+  ['a keyword', 'tx.$queryRaw`SELECT "id" FROM "Event" ODER BY ${order}`', 'BY'],
+])('names the file and line of a statement with a mistake in %s', async (_, statement, word) => {
+  const constant = 'const hasHeadline = Prisma.sql`WHERE "headline" IS NOT NULL`'
+
+  expect(await prepareCode(constant, statement)).toEqual({
+    prepared: 0,
+    faults: [expect.stringMatching(`^lib/a.ts:2: .*${word}`)],
+  })
+})
+
+it.each([
+  ['a fragment', "tx.$queryRaw`SELECT '🙂' FROM ${guestsSql(id)}`"],
+  ['a fragment that has the FROM clause', 'tx.$queryRaw`SELECT ${columnsAndTables(id)} WHERE e."id" IS NULL`'],
+  ['an untyped parameter', 'tx.$queryRaw`SELECT ${id} IS NULL`'],
+  ['an untyped parameter of a function', 'tx.$queryRaw`SELECT to_json(${id})`'],
+  ['untyped parameters of an operator', 'tx.$queryRaw`SELECT ${seats} + ${guests}`'],
+  ['a text from elsewhere', 'client.query(sql)'],
+])('skips a statement with %s, and doesn’t count it as prepared', async (_, statement) => {
+  expect(await prepareCode(statement)).toEqual({ prepared: 0, faults: [] })
+})

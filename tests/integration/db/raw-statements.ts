@@ -1,0 +1,88 @@
+import { globSync, readFileSync } from 'node:fs'
+import { type Client, DatabaseError } from 'pg'
+import { type Node, parseSource, sourcePaths } from '#tests/support/translation/source-texts'
+
+/** `place` is the file and line. `text` is null if the statement is only put together when it runs. */
+export type RawStatement = { place: string; text: string | null }
+
+/** The statements that the source sends with Prisma's raw methods, or with pg's `query`. */
+export function readRawStatements(): RawStatement[] {
+  return [...sourcePaths(), ...globSync('prisma/**/*.ts')].flatMap((path) => {
+    const code = readFileSync(path, 'utf8')
+    return /\$(?:query|execute)Raw|\.query\b/.test(code) ? rawStatementsIn(path, code) : []
+  })
+}
+
+/** Leaves out statements that PostgreSQL can't prepare at all, such as BEGIN. */
+export function rawStatementsIn(path: string, code: string): RawStatement[] {
+  const { nodes } = parseSource(path, code)
+  const sendsSql = (node: Node) =>
+    /^(?:query|\$(?:query|execute)Raw\w*)$/.test((node.tag ?? node.callee)?.property?.name)
+
+  return nodes
+    .filter(sendsSql)
+    .map((node) => ({
+      place: `${path}:${code.slice(0, node.start).split('\n').length}`,
+      text: node.quasi ? textOfTemplate(node.quasi, nodes) : fixedTextOf(node.arguments[0]),
+    }))
+    .filter(({ text }) => !/^\s*(?!SELECT|INSERT|UPDATE|DELETE|WITH)[A-Z]/.test(text ?? ''))
+}
+
+/** Fills in the fragments that are constants of the same file. Every other `${…}` becomes a parameter. */
+function textOfTemplate(template: Node, nodesOfFile: Node[]): string {
+  let parameters = 0
+  const textOf = ({ quasis, expressions }: Node): string =>
+    quasis
+      .map(({ value }: Node, index: number) => value.cooked + (expressions[index] ? fill(expressions[index]) : ''))
+      .join('')
+
+  const fill = ({ name }: Node): string => {
+    if (name === 'prepared') return ''
+    const [constant, ...others] = nodesOfFile.filter(
+      (node) => name && node.type === 'VariableDeclarator' && node.id.name === name,
+    )
+    const isFragment = others.length === 0 && constant?.init?.tag?.property?.name === 'sql'
+    return isFragment ? textOf(constant.init.quasi) : `$${++parameters}`
+  }
+  return textOf(template)
+}
+
+function fixedTextOf(argument: Node | undefined): string | null {
+  if (argument?.type === 'TemplateLiteral' && argument.expressions.length === 0) return argument.quasis[0].value.cooked
+  return argument?.type === 'Literal' ? argument.value : null
+}
+
+/** `faults` has a line for each statement that PostgreSQL refuses, with its place. */
+export async function prepareAll(
+  client: Client,
+  statements: RawStatement[],
+): Promise<{ prepared: number; faults: string[] }> {
+  let prepared = 0
+  const faults: string[] = []
+
+  for (const { place, text } of statements) {
+    if (!text) continue
+
+    const sql = `PREPARE checked AS ${text}\n; DEALLOCATE checked`
+    try {
+      await client.query(sql)
+      prepared += 1
+    } catch (error) {
+      if (!(error instanceof DatabaseError)) throw error
+      if (!lacksFragment(error, sql) && !lacksParameterType(error)) faults.push(`${place}: ${error.message}`)
+    }
+  }
+
+  return { prepared, faults }
+}
+
+/** A fragment that became a parameter causes a syntax error there, or takes a FROM clause with it. */
+function lacksFragment({ code, position, routine }: DatabaseError, sql: string): boolean {
+  if (code === '42601') return [...sql][Number(position) - 1] === '$'
+  return routine === 'errorMissingRTE' && /SELECT \$\d/.test(sql)
+}
+
+/** PostgreSQL can't tell a parameter's type, or which function or operator it is for. */
+function lacksParameterType({ code, position }: DatabaseError): boolean {
+  return code === '42P18' || code === '42725' || (code === '42804' && position === undefined)
+}
