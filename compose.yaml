@@ -4,7 +4,8 @@ name: quorum
 services:
   site:
     build: .
-    image: quorum
+    # For a release's image instead of a build, set this in .env: docs/container.md#without-a-clone.
+    image: ${QUORUM_IMAGE:-quorum}
     pull_policy: never
     init: true
     restart: unless-stopped

@@ -1,9 +1,10 @@
-# Builds the image, and uses it as docs/container.md says.
+# Builds the image, and uses it as docs/container.md says. For a tag, release.yml calls this, and publishes the image.
 name: container
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 permissions:
   contents: read
 concurrency:
@@ -43,6 +44,16 @@ jobs:
           docker compose run --rm -T site quorum restore "$(ls backups/*Z.backup.gz)"
           docker compose up --wait
           docker compose down
+      - name: Starts from a named image, in a folder without the source
+        run: |
+          mkdir "$RUNNER_TEMP/site"
+          cp compose.yaml "$RUNNER_TEMP/site"
+          cd "$RUNNER_TEMP/site"
+          docker tag quorum published:1
+          echo QUORUM_IMAGE=published:1 > .env
+          docker compose up --pull missing --no-build --wait
+          test "$(docker inspect --format '{{.Config.Image}}' quorum-site-1)" = published:1
+          docker compose down
       - name: Runs in 512 MB with DATABASE_URL, without a volume or the internet
         run: |
           docker network create --internal inside
@@ -54,5 +65,14 @@ jobs:
           test "$(docker inspect --format '{{.State.Health.Status}}' site)" = healthy
           docker stop site
           test "$(docker inspect --format '{{.State.ExitCode}}' site)" = 0
+      - if: github.ref_type == 'tag'
+        run: docker save --output quorum.tar quorum
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: image
+          path: quorum.tar
+          if-no-files-found: error
+          retention-days: 7
       - if: failure()
         run: docker compose logs; docker logs site || true

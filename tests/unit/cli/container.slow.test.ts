@@ -79,6 +79,11 @@ it.each([
   expect(Number(stdout) / 2 ** 20).toBe(200 + 3 * size)
 })
 
+it('builds its image unless another is named, and never pulls one unasked', () => {
+  const { site } = parse(readFileSync('compose.yaml', 'utf8')).services
+  expect(site).toMatchObject({ build: '.', image: `\${QUORUM_IMAGE:-quorum}`, pull_policy: 'never' })
+})
+
 it('publishes its port to the host alone', () => {
   expect(parse(readFileSync('compose.yaml', 'utf8')).services.site.ports).toEqual(['127.0.0.1:3000:3000'])
 })

@@ -9,8 +9,10 @@ const lines = workflows.flatMap((text) => text.split('\n'))
 const read = (name: string) => parse(readFileSync(`${folder}/${name}.yml`, 'utf8'))
 
 it('runs the same commands as contributors', () => {
-  // The container's workflow runs those of operators.
-  const ours = workflows.filter((text) => !text.includes('\nname: container\n')).flatMap((text) => text.split('\n'))
+  // The container's workflow runs those of operators, and release-workflow.test.ts runs those of a release.
+  const ours = workflows
+    .filter((text) => !/^name: (?:container|release)$/m.test(text))
+    .flatMap((text) => text.split('\n'))
   expect(ours.filter((line) => /^ +(?:- )?run:/.test(line)).map((line) => line.trim())).toEqual([
     '- run: npm audit --audit-level=high',
     '- run: npm test',
@@ -43,15 +45,15 @@ it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
 })
 
 it('pins actions to a commit, with the version in a comment', () => {
-  const used = lines.filter((line) => /\buses:/.test(line))
+  const used = lines.filter((line) => /\buses: (?!\.\/\.github\/workflows\/)/.test(line))
   expect(used.length).toBeGreaterThan(0)
   expect(used.filter((line) => !/uses: [\w-]+\/[\w-]+@[0-9a-f]{40} # v\d+(?:\.\d+)*$/.test(line))).toEqual([])
 })
 
 // GitHub moves a label such as `ubuntu-latest` to a new system, which can fail a job without any change of ours.
 it('names runner images by version', () => {
-  type Job = { 'runs-on': string; strategy?: { matrix: { os?: string[]; include?: { os: string }[] } } }
-  const jobs = workflows.flatMap((text) => Object.values<Job>(parse(text).jobs))
+  type Job = { uses?: string; 'runs-on': string; strategy?: { matrix: { os?: string[]; include?: { os: string }[] } } }
+  const jobs = workflows.flatMap((text) => Object.values<Job>(parse(text).jobs)).filter(({ uses }) => !uses)
   const images = jobs.flatMap((job) => {
     const matrix = job.strategy?.matrix
     return matrix?.os ?? matrix?.include?.map(({ os }) => os) ?? [job['runs-on']]
@@ -61,12 +63,27 @@ it('names runner images by version', () => {
   expect(images.filter((image) => !/^(?:ubuntu|macos|windows)-\d[\d.]*$/.test(image))).toEqual([])
 })
 
-it('has read-only access, stores no credentials, and never uses pull_request_target', () => {
-  for (const text of workflows) {
+it('has read-only access except to publish a release, stores no credentials, and never uses pull_request_target', () => {
+  const publishJob = /^ {2}publish:\n(?: {4}.*\n|\n)*/m
+  const withoutPublishing = workflows.map((text) =>
+    /^name: release$/m.test(text) ? text.replace(publishJob, '') : text,
+  )
+
+  for (const text of withoutPublishing) {
     expect(text.match(/^ *permissions:(?:\n(?: {2,}.*)|.*)/gm)).toEqual(['permissions:\n  contents: read'])
     expect(text).toMatch(/actions\/checkout@.*\n +with:\n +persist-credentials: false/)
     expect(text).not.toMatch(/pull_request_target|secrets\.|github\.token|write-all/)
   }
+})
+
+it('lets the job that publishes write only for a tag, after the others, and without an action or a checkout', () => {
+  const { on, jobs } = read('release')
+
+  expect(on).toEqual({ push: { tags: ['v*'] } })
+  expect(jobs.publish.permissions).toEqual({ actions: 'read', contents: 'write', packages: 'write' })
+  expect(jobs.publish.needs).toEqual(['image', 'package'])
+  expect(jobs.publish.if).toBeUndefined()
+  expect(JSON.stringify(jobs.publish)).not.toMatch(/"uses"|secrets\./)
 })
 
 // GitHub turns off a workflow with a schedule after 60 quiet days, and pull requests would then go untested.
