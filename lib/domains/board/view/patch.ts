@@ -60,17 +60,17 @@ export function diffViews(before: BoardView, after: BoardView): ViewPatch {
 export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap' {
   if (patch.to <= view.version) return view
   if (patch.from !== view.version) return 'gap'
-  const { tables: before = [], ...rest } = view
+  const { tables: before = [], tableNames = [], ...rest } = { ...view, ...patch.set }
   const tables = applyListPatch(before, patch.tables)
   return {
     ...(patch.closing ? withClosingRound(rest, applyListPatch(view.closing ?? [], patch.closing)) : rest),
-    ...patch.set,
     version: patch.to,
     topics: applyListPatch(view.topics, patch.topics),
     lines: applyListPatch(view.lines, patch.lines),
     people: applyListPatch(view.people, patch.people),
     acts: applyListPatch(view.acts, patch.acts),
     removed: applyListPatch(view.removed, patch.removed),
+    ...(tableNames.length > 0 && { tableNames }),
     ...(tables.length > 0 && { tables }),
   }
 }
@@ -91,7 +91,8 @@ function viewWithoutListFields(view: BoardView) {
     tables: _b,
     ...rest
   } = view
-  return rest
+  // A patch can't remove a field, so it sends an empty list when Start over has cleared the names.
+  return { tableNames: [], ...rest }
 }
 
 function diffList<T extends { id: Id }>(before: readonly T[], after: readonly T[]): ListPatch<T> | null {

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import type { Board } from '#domains/board/model/state'
 import { isUntouched, progressOfBoard } from '#domains/board/rules/going-back'
 import { isDueToAutoClose } from '#domains/board/rules/left-open'
+import { applyPatch, diffViews } from '#domains/board/view/patch'
+import { viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,
@@ -105,4 +107,12 @@ it('leaves no entry in the log that a later rule goes by', () => {
 
   expect(isUntouched(progressOfBoard(started), 'tea', started.lastAt)).toBe(true)
   expect([after, started].map((board) => isDueToAutoClose(board, forgotten))).toEqual([false, true])
+})
+
+it('takes the tables’ names off the screens that are open', () => {
+  const before = viewBoard(running, 'public')
+  const after = viewBoard(moderate(running, startOver), 'public')
+
+  expect(before.tableNames).toEqual(['', 'Window'])
+  expect(applyPatch(before, diffViews(before, after))).toEqual(after)
 })
