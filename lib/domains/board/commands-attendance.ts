@@ -1,4 +1,5 @@
 import type { Id } from '#domains/board/model/state'
+import { commandTypesWhere } from '#domains/board/rules/access'
 import { tookPart } from '#domains/board/rules/policy'
 import { commandHashOf } from '#domains/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
@@ -27,8 +28,9 @@ export async function clearParticipantAttendance(
     const participant = batch.board.participants.get(participantId) ?? null
     if (!tookPart({ checkedIn: false, participant })) return
 
-    // The worker may be late, and the guest may have come after all. A page sends `set-done` by itself.
-    const since = { boardId, participantId, at: { gt: at }, type: { not: 'set-done' } }
+    // The worker may be late, and the guest may have come after all.
+    const sentByPages = commandTypesWhere(({ automatic }) => automatic)
+    const since = { boardId, participantId, at: { gt: at }, type: { notIn: sentByPages } }
     if (await tx.boardCommand.count({ where: since })) return
 
     const command = { type: 'clear-attendance', id: newId(), participantId } as const

@@ -2,6 +2,7 @@ import type { BoardEvent } from '#domains/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
+import { commandTypesWhere } from '#domains/board/rules/access'
 import { isNextTopicEntry } from '#domains/board/rules/going-back'
 import { totalVotesCastBy, votesConflictWithSettings } from '#domains/board/rules/votes'
 import { withoutHandsAndSpeaker } from './discussion.ts'
@@ -193,7 +194,11 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 }
 
 /** Log entries of these kinds are never undone, and don't block undoing earlier ones. */
-const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes', 'name-table', 'edit-topic'])
+const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set([
+  'moderator-back',
+  'show-votes',
+  ...commandTypesWhere(({ noUndo }) => noUndo === 'skip'),
+])
 
 /**
  * The latest entry of the moderator log, if it can be undone. Each table undoes its own actions, so pass `table` for

@@ -16,10 +16,15 @@ type Access = {
   canceled?: true
   /** Participants may still send it to a resting board (see `isResting`), to withdraw their own text. */
   resting?: true
-  /** Its log entry has no undo. A command that replaces or deletes texts needs this, since the log keeps none. */
-  noUndo?: true
+  /**
+   * Its log entry can't be undone, and Undo either goes on to the entry before it (`skip`) or offers nothing (`stop`). A
+   * command that replaces or deletes texts needs this, since the log keeps none.
+   */
+  noUndo?: 'skip' | 'stop'
   /** Sending it doesn't count as taking part in the meeting. */
   noAttendance?: true
+  /** A page sends it without anyone's press, so it doesn't show that a person came later, or still uses the board. */
+  automatic?: true
   /**
    * The event is locked before the board (rule 1 in docs/architecture.md). A command needs this if it or a trigger may
    * write to the event, or to the notes: saving notes locks the board after the notes, which would deadlock.
@@ -30,7 +35,7 @@ type Access = {
 const ACCESS = {
   propose: { by: 'participants' },
   'carry-in': { by: 'participants' },
-  'edit-topic': { by: 'participants', noUndo: true },
+  'edit-topic': { by: 'participants', noUndo: 'skip' },
   'withdraw-topic': { by: 'participants', resting: true },
   'remove-topic': { by: 'moderators', logged: true },
   'offer-intro': { by: 'participants' },
@@ -51,8 +56,8 @@ const ACCESS = {
 
   vote: { by: 'participants' },
   unvote: { by: 'participants' },
-  // An early voter's page sends this by itself when it opens.
-  'set-done': { by: 'participants', noAttendance: true },
+  // An early voter's page sends this when it opens.
+  'set-done': { by: 'participants', noAttendance: true, automatic: true },
   'fresh-ballots': { by: 'moderators', logged: true },
   'set-paper-voters': { by: 'moderators', logged: true },
   'set-paper-votes': { by: 'moderators', logged: true },
@@ -64,7 +69,7 @@ const ACCESS = {
     logged: true,
     closed: true,
     anytime: true,
-    noUndo: true,
+    noUndo: 'stop',
     noAttendance: true,
     locksEvent: true,
   },
@@ -79,8 +84,8 @@ const ACCESS = {
   undo: { by: 'table', closed: true, locksEvent: true },
 
   // People choose tables afterwards. To reverse it, set the number of tables again.
-  'set-tables': { by: 'moderators', logged: true, noUndo: true },
-  'name-table': { by: 'moderators', logged: true, noUndo: true },
+  'set-tables': { by: 'moderators', logged: true, noUndo: 'stop' },
+  'name-table': { by: 'moderators', logged: true, noUndo: 'skip' },
   sit: { by: 'participants' },
   'start-topic': { by: 'table', logged: true },
   'pause-timebox': { by: 'table', logged: true },
@@ -110,6 +115,10 @@ const ACCESS = {
 } as const satisfies Record<CommandType, Access>
 
 export const accessTo = (type: CommandType): Access => ACCESS[type]
+
+export function commandTypesWhere(matches: (access: Access) => unknown): CommandType[] {
+  return (Object.keys(ACCESS) as CommandType[]).filter((type) => matches(ACCESS[type]))
+}
 
 export type LoggedCommand = Extract<
   BoardCommand,

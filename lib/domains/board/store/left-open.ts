@@ -1,5 +1,6 @@
 import { SYSTEM_COMMANDS } from '#domains/board/decide/people'
 import type { Id } from '#domains/board/model/state'
+import { commandTypesWhere } from '#domains/board/rules/access'
 import { AUTO_CLOSE_PERIOD_MS, type AutoCloseFacts, LEFT_OPEN_AFTER_MS } from '#domains/board/rules/left-open'
 import { publishedEvents } from '#domains/events/rules-status'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -19,8 +20,8 @@ export async function findBoardsLeftOpen(tx: Tx): Promise<Id[]> {
   return boards.map(({ id }) => id)
 }
 
-/** The commands that come without anyone's press: those of timers and of opening a board, and a page's `set-done`. */
-const automaticCommands = [...Object.keys(SYSTEM_COMMANDS), 'set-done']
+/** The commands that come without anyone's press: those of timers and of opening a board, and those that a page sends. */
+const automaticCommands = [...Object.keys(SYSTEM_COMMANDS), ...commandTypesWhere(({ automatic }) => automatic)]
 
 /** The caller must hold the locks on the event and its board. */
 export async function readAutoCloseFacts(tx: Tx, boardId: Id): Promise<AutoCloseFacts> {
