@@ -30,9 +30,10 @@ it.each([
   ['a column', 'tx.$queryRaw<Row[]>`${prepared} SELECT "headline" FROM "Event" WHERE "id" = ${id}::uuid`', 'headline'],
   ['a column in a constant', 'tx.$queryRaw`SELECT 1 FROM "Event" ${hasHeadline}`', 'headline'],
   ['a table', 'tx.$executeRaw`DELETE FROM "Meeting" WHERE "id" = ${id}::uuid`', 'Meeting'],
-  ['an alias', 'tx.$queryRaw`SELECT meeting."id" FROM "Event" e WHERE e."id" = ${id}::uuid`', 'meeting'],
+  ['an alias', 'tx.$queryRaw`SELECT ${id}::uuid, meeting."id" FROM "Event" e`', 'meeting'],
   ['a function', 'client.query(\'SELECT event_is_secret(e) FROM "Event" e\')', 'event_is_secret'],
-  ['a keyword', 'tx.$queryRaw`SELECT "id" FROM "Event" ODER BY ${order}`', 'BY'],
+  ['a keyword', 'tx.$queryRaw`SELCT "id" FROM "Event"`', 'SELCT'],
+  ['a `Prisma.sql`', 'tx.$queryRaw(Prisma.sql`SELECT "headline" FROM "Event" WHERE ${isOpenSql}`)', 'headline'],
 ])('names the file and line of a statement with a mistake in %s', async (_, statement, word) => {
   const constant = 'const hasHeadline = Prisma.sql`WHERE "headline" IS NOT NULL`'
 
@@ -45,9 +46,12 @@ it.each([
 it.each([
   ['a fragment', "tx.$queryRaw`SELECT '🙂' FROM ${guestsSql(id)}`"],
   ['a fragment that has the FROM clause', 'tx.$queryRaw`SELECT ${columnsAndTables(id)} WHERE e."id" IS NULL`'],
-  ['an untyped parameter', 'tx.$queryRaw`SELECT ${id} IS NULL`'],
+  ['a fragment that has columns', 'tx.$queryRaw`SELECT x."slug" FROM (SELECT ${columnsSql} FROM "Event") x`'],
+  ['a fragment that has values', 'tx.$executeRaw`INSERT INTO "Event" ("id", "slug") VALUES (${Prisma.join(row)})`'],
+  ['an untyped parameter', 'tx.$queryRaw`SELECT 1 WHERE ${id} IS NULL`'],
+  ['a command that can’t be prepared', 'client.query("set local lock_timeout = 1")'],
   ['an untyped parameter of a function', 'tx.$queryRaw`SELECT to_json(${id})`'],
-  ['untyped parameters of an operator', 'tx.$queryRaw`SELECT ${seats} + ${guests}`'],
+  ['untyped parameters of an operator', 'tx.$queryRaw`SELECT 1, ${seats} + ${guests}`'],
   ['a text from elsewhere', 'client.query(sql)'],
 ])('skips a statement with %s, and doesn’t count it as prepared', async (_, statement) => {
   expect(await prepareCode(statement)).toEqual({ prepared: 0, faults: [] })

@@ -13,7 +13,10 @@ export function readRawStatements(): RawStatement[] {
   })
 }
 
-/** Leaves out statements that PostgreSQL can't prepare at all, such as BEGIN. */
+/** Statements that PREPARE doesn't take, whatever follows their first word. */
+const utilityStatement =
+  /^\s*(?:--.*\s*)*(?:BEGIN|COMMIT|ROLLBACK|SAVEPOINT|SET|SHOW|LOCK|TRUNCATE|CREATE|ALTER|DROP|ANALYZE|DECLARE|FETCH|CLOSE|LISTEN)\b/i
+
 export function rawStatementsIn(path: string, code: string): RawStatement[] {
   const { nodes } = parseSource(path, code)
   const sendsSql = (node: Node) =>
@@ -21,11 +24,12 @@ export function rawStatementsIn(path: string, code: string): RawStatement[] {
 
   return nodes
     .filter(sendsSql)
-    .map((node) => ({
-      place: `${path}:${code.slice(0, node.start).split('\n').length}`,
-      text: node.quasi ? textOfTemplate(node.quasi, nodes) : fixedTextOf(node.arguments[0]),
-    }))
-    .filter(({ text }) => !/^\s*(?!SELECT|INSERT|UPDATE|DELETE|WITH)[A-Z]/.test(text ?? ''))
+    .map((node) => {
+      const sql = node.quasi ? node : node.arguments[0]
+      const text = sql?.quasi ? textOfTemplate(sql.quasi, nodes) : fixedTextOf(sql)
+      return { place: `${path}:${code.slice(0, node.start).split('\n').length}`, text }
+    })
+    .filter(({ text }) => !utilityStatement.test(text ?? ''))
 }
 
 /** Fills in the fragments that are constants of the same file. Every other `${…}` becomes a parameter. */
@@ -61,7 +65,7 @@ export async function prepareAll(
   const faults: string[] = []
 
   for (const { place, text } of statements) {
-    if (!text) continue
+    if (!text || listFragment.test(text)) continue
 
     const sql = `PREPARE checked AS ${text}\n; DEALLOCATE checked`
     try {
@@ -76,10 +80,12 @@ export async function prepareAll(
   return { prepared, faults }
 }
 
-/** A fragment that became a parameter causes a syntax error there, or takes a FROM clause with it. */
-function lacksFragment({ code, position, routine }: DatabaseError, sql: string): boolean {
-  if (code === '42601') return [...sql][Number(position) - 1] === '$'
-  return routine === 'errorMissingRTE' && /SELECT \$\d/.test(sql)
+/** A parameter without a type or name at the start of a list is a fragment, which may hold any number of columns. */
+const listFragment = /\b(?:SELECT|BY|RETURNING|VALUES \()\s*\$\d+\b(?!::| AS )/
+
+/** Most other fragments cause a syntax error at the parameter that stands for them. A condition causes none. */
+function lacksFragment({ code, position }: DatabaseError, sql: string): boolean {
+  return code === '42601' && [...sql][Number(position) - 1] === '$'
 }
 
 /** PostgreSQL can't tell a parameter's type, or which function or operator it is for. */
