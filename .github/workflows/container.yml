@@ -51,7 +51,7 @@ jobs:
           cd "$RUNNER_TEMP/site"
           docker tag quorum published:1
           echo QUORUM_IMAGE=published:1 > .env
-          docker compose up --pull missing --no-build --wait
+          docker compose up --wait
           test "$(docker inspect --format '{{.Config.Image}}' quorum-site-1)" = published:1
           docker compose down
       - name: Runs in 512 MB with DATABASE_URL, without a volume or the internet

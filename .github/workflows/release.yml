@@ -61,6 +61,12 @@ jobs:
           image=ghcr.io/$(tr '[:upper:]' '[:lower:]' <<< "$GH_REPO"):$version
           docs=$GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/docs
 
+          # Running all jobs again builds another image, which must not replace a published one.
+          if [ "$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft)" = false ]; then
+            echo "::error::$GITHUB_REF_NAME is released already."
+            exit 1
+          fi
+
           gh run download "$GITHUB_RUN_ID" --name files --dir files
           gh run download "$GITHUB_RUN_ID" --name image --dir image
 

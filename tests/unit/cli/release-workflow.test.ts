@@ -12,9 +12,13 @@ type Step = { name?: string; run?: string; with?: { name?: string; path?: string
 const { jobs } = parse(readFileSync('.github/workflows/release.yml', 'utf8'))
 const container = parse(readFileSync('.github/workflows/container.yml', 'utf8'))
 
-function runStep(steps: Step[], name: RegExp, { tag = 'v1.2.0', failing = 'nothing' } = {}) {
+function runStep(steps: Step[], name: RegExp, { tag = 'v1.2.0', failing = 'nothing', isReleased = false } = {}) {
   const record = `echo "\${0##*/} $*" >> calls; [ "$1" != ${failing} ] || exit 1`
-  const folder = fakePrograms({ docker: record, gh: `${record}; mkdir -p files; touch files/quorum-1.2.0.tgz` })
+  const view = `[ "$2" != view ] || { ${isReleased ? 'echo false; exit' : 'exit 1'}; }`
+  const folder = fakePrograms({
+    docker: record,
+    gh: `${record}; ${view}; mkdir -p files; touch files/quorum-1.2.0.tgz`,
+  })
   writeFileSync(join(folder, 'package.json'), '{ "version": "1.2.0", "type": "module" }')
   const env = {
     NODE_ENV: 'test' as const,
@@ -52,6 +56,7 @@ it('pushes the image under the repository’s name in lower case, and then makes
 
   expect(status).toBe(0)
   expect(calls).toEqual([
+    'gh release view v1.2.0 --json isDraft --jq .isDraft',
     'gh run download 7 --name files --dir files',
     'gh run download 7 --name image --dir image',
     'docker load --input image/quorum.tar',
@@ -62,6 +67,14 @@ it('pushes the image under the repository’s name in lower case, and then makes
   ])
   expect(notes).toContain('`ghcr.io/lean-coffee/quorum:1.2.0`')
   expect(notes).toContain('(https://git.example.org/Lean-Coffee/Quorum/blob/v1.2.0/docs/upgrading.md)')
+})
+
+it('replaces nothing if the tag is released already', () => {
+  expect(runStep(jobs.publish.steps, /makes the release/, { isReleased: true })).toMatchObject({
+    status: 1,
+    stdout: '::error::v1.2.0 is released already.\n',
+    calls: [expect.stringMatching(/^gh release view/)],
+  })
 })
 
 it('makes no release if the image can’t be pushed', () => {
