@@ -1,8 +1,9 @@
 import type { APIRequestContext } from '@playwright/test'
 import { DomUtils, parseDocument } from 'htmlparser2'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { newProgram } from '#tests/site/support/shared-site'
+import { newProgram, siteUrl } from '#tests/site/support/shared-site'
 import { aMeeting } from '#tests/support/database/dump'
+import { askRaw, speakRaw } from '#tests/support/network/raw'
 
 // Crawlers and link previews run no scripts, so these tests read the HTML as it is sent.
 
@@ -85,6 +86,20 @@ test('the site, events and notes have link previews with alternative text', asyn
   expect(seen.size).toBe(4)
 })
 
+test('a page waits for its metadata, so that the head has it, also without a user agent', async () => {
+  const { slug } = await aMeeting('Metadata first')
+  // Metadata is usually ready in time anyway, so look for the boundary with which Next lets it come later.
+  async function mayComeLater(headers: Record<string, string>): Promise<boolean> {
+    const { text } = await askRaw(siteUrl, `/events/${slug}?uncached`, { headers })
+    return text.includes('Next.MetadataOutlet')
+  }
+
+  expect.soft(await mayComeLater({ 'user-agent': 'Mozilla/5.0 Firefox/140.0' }), 'a browser').toBe(false)
+  expect.soft(await mayComeLater({}), 'no user agent').toBe(false)
+  // Next never waits for such a client. This shows that the boundary still has its name.
+  expect(await mayComeLater({ 'user-agent': 'x'.repeat(2000) })).toBe(true)
+})
+
 test('home names the site for search engines', async () => {
   const html = await (await request.get('/')).text()
   const [, json = ''] = /<script type="application\/ld\+json">(.*?)<\/script>/.exec(html) ?? []
@@ -116,4 +131,27 @@ test('each kind of page of the notes and the library, and About, ends with who w
     expect(DomUtils.textContent(last), kind).toMatch(/^Pull up a chairA monthly Lean Coffee/)
     expect(links, kind).toEqual([expect.stringMatching(/^\/events\/[^/]+#rsvp$/)])
   }
+})
+
+test.each([
+  ['text/html', '', ''],
+  ['text/x-component', '?_rsc', 'rsc: 1\r\n'],
+])('a page is sent in one piece as %s', async (type, query, header) => {
+  const { slug } = await aMeeting('In one piece')
+  const headers = `Host: ${new URL(siteUrl).host}\r\nConnection: close\r\n${header}`
+  const answer = await speakRaw(siteUrl, `GET /events/${slug}${query} HTTP/1.1\r\n${headers}\r\n`)
+
+  expect(answer).toMatch(new RegExp(`^HTTP/1.1 200 .*\r\ncontent-type: ${type}`, 'is'))
+  // Each chunk starts with a line that has its size, and an empty chunk ends the body.
+  expect(answer.match(/\r\n[\da-f]+\r\n/g)).toHaveLength(2)
+})
+
+test('the board has few scripts, because the build merges small ones', async () => {
+  const { slug } = await aMeeting('Few scripts')
+  const html = await (await request.get(`/events/${slug}/board`)).text()
+  const scripts = new Set(html.match(/static\/chunks\/[\w.~-]+\.js/g))
+
+  expect(scripts.size).toBeGreaterThan(0)
+  // It has 7 with `turbopackChunking` in next.config.ts, and 13 without.
+  expect(scripts.size).toBeLessThanOrEqual(10)
 })

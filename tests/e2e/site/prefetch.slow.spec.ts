@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, type Request } from '@playwright/test'
+import { outagePage } from '#lib/http/response/outage-page'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { saveSeatButton } from '#tests/support/browser/guest'
@@ -108,6 +109,18 @@ test('a click shows its page if the prefetch fails afterward', async ({ page }) 
   await menuLink(page, 'Notes').click()
   clicked.resolve()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+})
+
+test('a click that gets the outage page loads its address as a whole page', async ({ page }) => {
+  await page.goto(paths.about())
+  await page.route('**/notes?_rsc*', (route) =>
+    route.fulfill({ status: 503, contentType: 'text/html; charset=utf-8', body: outagePage('') }),
+  )
+  const requests = recordRequests(page)
+
+  await menuLink(page, 'Notes').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
+  expect(requests.filter((request) => request.isNavigationRequest()).map(pathOf)).toEqual([paths.allNotes()])
 })
 
 test('each visit gets a page of its own, without a full load', async ({ page }) => {

@@ -33,6 +33,23 @@ test('a form that fails shows its text with the error, and restores it', async (
   await expect(page.getByText('Draft saved.')).toBeVisible()
 })
 
+test('a form without a draft of its own gets its text back as soon as React has hydrated it', async ({ page }) => {
+  await signInAs(page, 'member')
+  // With a running clock, the text would also come back when the wait for React times out.
+  await page.clock.setFixedTime(Date.now())
+  await page.goto('/settings')
+  await page.route('**/settings', (route) =>
+    route.request().method() === 'POST' ? route.fulfill({ status: 502, body: 'Down' }) : route.continue(),
+  )
+  const name = page.getByRole('textbox', { name: 'Name' })
+  await name.fill('Typed once')
+  await name.press('Enter')
+
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await expect(page.getByText('Your text is back.')).toBeVisible()
+  await expect(name).toHaveValue('Typed once')
+})
+
 test('text that is discarded after an error does not come back with a reload', async ({ page }) => {
   const path = '/organize/library/resources/new'
   await signInAs(page, 'organizer')
