@@ -119,6 +119,16 @@ describe('the documentation', () => {
     expect(inDocs?.map((step) => step.trim())).toEqual(inCode)
   })
 
+  it('names a test for each internal of a package, and runs exactly those after a security release', () => {
+    const page = read('docs/dependencies.md')
+    const rows = page.match(/^\| `.*/gm) ?? []
+    const testsOf = (row: string) => row.split('|')[3]?.match(/(?<=`)tests\/\S+\.(?:test|spec)\.ts(?=`)/g) ?? []
+    const inCommand = /^ *npm run check -- (.+)/m.exec(page)?.[1]?.split(' ')
+
+    expect(rows.filter((row) => testsOf(row).length === 0)).toEqual([])
+    expect(inCommand?.toSorted()).toEqual([...new Set(rows.flatMap(testsOf))].toSorted())
+  })
+
   it('explains every rule that the code cites by number', () => {
     const rules = new Set([...read('docs/architecture.md').matchAll(/^(\d+)\. \*\*/gm)].map((match) => match[1]))
     const cited = sources.flatMap(({ text }) =>
