@@ -13,7 +13,7 @@ const config: NextConfig = {
   poweredByHeader: false,
   reactStrictMode: true,
   devIndicators: false,
-  // Metadata is in the head for every client, so that a cached page also serves the bots that make link previews.
+  // Metadata is in the head for every usual client, so that a cached page also serves the bots that make link previews.
   htmlLimitedBots: /.*/,
   // The front refuses /_next/image (lib/http/server/check-request.ts); this disables the optimizer itself.
   images: { unoptimized: true },

@@ -62,7 +62,8 @@ jobs:
           docs=$GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/docs
 
           # Running all jobs again builds another image, which must not replace a published one.
-          if [ "$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft)" = false ]; then
+          released=$(gh release list --exclude-drafts --limit 1000 --json tagName --jq '.[].tagName')
+          if grep -qxF "$GITHUB_REF_NAME" <<< "$released"; then
             echo "::error::$GITHUB_REF_NAME is released already."
             exit 1
           fi

@@ -96,7 +96,7 @@ test('a page waits for its metadata, so that the head has it, also without a use
 
   expect.soft(await mayComeLater({ 'user-agent': 'Mozilla/5.0 Firefox/140.0' }), 'a browser').toBe(false)
   expect.soft(await mayComeLater({}), 'no user agent').toBe(false)
-  // Next never waits for such a client. This shows that the boundary still has its name.
+  // Next ignores `htmlLimitedBots` for a very long user agent, which shows that the boundary still has its name.
   expect(await mayComeLater({ 'user-agent': 'x'.repeat(2000) })).toBe(true)
 })
 

@@ -42,7 +42,7 @@ function reportOutCardsOf(view: BoardView, table: number): TakeawayCard[] {
 
 type Props = {
   event: { next?: (NextEventName & { when: string }) | null }
-  thanksGuests: boolean
+  showsFollowUp: boolean
   join: ReactNode
 }
 
@@ -50,7 +50,7 @@ type Props = {
  * The wall of a closed board: the takeaways (or the topics if there are none) and the next date. If the room was split,
  * the arrow keys show one table at a time.
  */
-export function ClosedBoardWall({ event, thanksGuests, join }: Props): ReactNode {
+export function ClosedBoardWall({ event, showsFollowUp, join }: Props): ReactNode {
   const publicView = useBoard(({ view }) => view)
   const view = useBoardViewWithNotes() ?? publicView
   const discussed = discussedTopicsOf(view)
@@ -58,14 +58,14 @@ export function ClosedBoardWall({ event, thanksGuests, join }: Props): ReactNode
   const paging = usePaging(tables)
   const { slide: table } = paging
   const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
-  const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && thanksGuests
+  const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && showsFollowUp
   const online = useIsOnline()
   const closedText = publicView.cancelled ? t('This event is canceled.') : t('This board is closed.')
   const heading = table ? (
     <h2 className="heading-tight wall-title">{tableLabelOf(view, table)}</h2>
   ) : (
     <div>
-      <h2 className="heading-tight wall-title">{thanksGuests ? t('Thank you for coming.') : closedText}</h2>
+      <h2 className="heading-tight wall-title">{showsFollowUp ? t('Thank you for coming.') : closedText}</h2>
       {asks ? (
         <p className="wall-request">
           {online ? t('Add your takeaway on the board.') : t('Add your takeaway on your phone.')}
@@ -83,7 +83,7 @@ export function ClosedBoardWall({ event, thanksGuests, join }: Props): ReactNode
         )}
       </FittedPages>
       <div className="wall-side">
-        {event.next && thanksGuests ? (
+        {event.next && showsFollowUp ? (
           <section className="wall-next">
             <NextHeading {...event.next} />
             <NextDate when={event.next.when} />

@@ -65,13 +65,13 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
   const event = useLiveEvent(first)
   const online = useIsOnline()
   const now = useCurrentMinute()
-  // Unlike a guest's page, the wall of a canceled event thanks no one, even if its board reached a topic.
-  const thanksGuests = useBoard(
+  // Unlike a guest's page, the wall of a canceled event has no thanks or next date, even if its board reached a topic.
+  const showsFollowUp = useBoard(
     ({ view }) => !view.cancelled && (now >= Date.parse(event.startsAt) || reachedTopicsOf(view).length > 0),
   )
   // If the event was canceled, or its board was closed beforehand, there is nothing to join, and no notes to send.
   const howToJoin =
-    address && (thanksGuests || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null
+    address && (showsFollowUp || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null
   const join = online ? null : howToJoin
   return (
     <main id={contentId} className="wall speckled">
@@ -90,7 +90,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
       </header>
       <ScriptsNotStartedNotice />
       {phase === 'closed' ? (
-        <ClosedBoardWall event={event} thanksGuests={thanksGuests} join={join} />
+        <ClosedBoardWall event={event} showsFollowUp={showsFollowUp} join={join} />
       ) : phase !== 'discussing' ? (
         // A new `key` resets the paging, so that the wall shows all topics again when voting starts.
         <ProposeAndVoteWall key={phase} join={join} table={table} />

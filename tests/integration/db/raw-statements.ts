@@ -41,6 +41,7 @@ function textOfTemplate(template: Node, nodesOfFile: Node[]): string {
       .join('')
 
   const fill = ({ name }: Node): string => {
+    // The marker of lib/db/prepared-statements.ts is a comment, not a value.
     if (name === 'prepared') return ''
     const [constant, ...others] = nodesOfFile.filter(
       (node) => name && node.type === 'VariableDeclarator' && node.id.name === name,
@@ -83,12 +84,24 @@ export async function prepareAll(
 /** A parameter without a type or name at the start of a list is a fragment, which may hold any number of columns. */
 const listFragment = /\b(?:SELECT|BY|RETURNING|VALUES \()\s*\$\d+\b(?!::| AS )/
 
-/** Most other fragments cause a syntax error at the parameter that stands for them. A condition causes none. */
+const sqlStates = {
+  syntaxError: '42601',
+  ambiguousFunction: '42725',
+  datatypeMismatch: '42804',
+  indeterminateDatatype: '42P18',
+}
+
+/**
+ * Most other fragments cause a syntax error at the parameter that stands for them. One that is a condition passes as a
+ * boolean parameter, so the rest of its statement is checked.
+ */
 function lacksFragment({ code, position }: DatabaseError, sql: string): boolean {
-  return code === '42601' && [...sql][Number(position) - 1] === '$'
+  return code === sqlStates.syntaxError && [...sql][Number(position) - 1] === '$'
 }
 
 /** PostgreSQL can't tell a parameter's type, or which function or operator it is for. */
 function lacksParameterType({ code, position }: DatabaseError): boolean {
-  return code === '42P18' || code === '42725' || (code === '42804' && position === undefined)
+  if (code === sqlStates.datatypeMismatch) return position === undefined
+
+  return code === sqlStates.indeterminateDatatype || code === sqlStates.ambiguousFunction
 }

@@ -5,19 +5,19 @@ import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { fakePrograms } from '#tests/support/runner/fake-programs'
 
-// Runs the workflow's scripts with stand-ins for gh and docker, which only record their arguments.
+// Runs the workflow's scripts with stand-ins for gh and docker, which record their arguments.
 
 type Step = { name?: string; run?: string; with?: { name?: string; path?: string } }
 
 const { jobs } = parse(readFileSync('.github/workflows/release.yml', 'utf8'))
 const container = parse(readFileSync('.github/workflows/container.yml', 'utf8'))
 
-function runStep(steps: Step[], name: RegExp, { tag = 'v1.2.0', failing = 'nothing', isReleased = false } = {}) {
+function runStep(steps: Step[], name: RegExp, { tag = 'v1.2.0', failing = 'nothing', latestRelease = 'v1.1.0' } = {}) {
   const record = `echo "\${0##*/} $*" >> calls; [ "$1" != ${failing} ] || exit 1`
-  const view = `[ "$2" != view ] || { ${isReleased ? 'echo false; exit' : 'exit 1'}; }`
+  const list = `[ "$2" != list ] || echo ${latestRelease}`
   const folder = fakePrograms({
     docker: record,
-    gh: `${record}; ${view}; mkdir -p files; touch files/quorum-1.2.0.tgz`,
+    gh: `${record}; ${list}; mkdir -p files; touch files/quorum-1.2.0.tgz`,
   })
   writeFileSync(join(folder, 'package.json'), '{ "version": "1.2.0", "type": "module" }')
   const env = {
@@ -56,7 +56,7 @@ it('pushes the image under the repository’s name in lower case, and then makes
 
   expect(status).toBe(0)
   expect(calls).toEqual([
-    'gh release view v1.2.0 --json isDraft --jq .isDraft',
+    'gh release list --exclude-drafts --limit 1000 --json tagName --jq .[].tagName',
     'gh run download 7 --name files --dir files',
     'gh run download 7 --name image --dir image',
     'docker load --input image/quorum.tar',
@@ -70,10 +70,17 @@ it('pushes the image under the repository’s name in lower case, and then makes
 })
 
 it('replaces nothing if the tag is released already', () => {
-  expect(runStep(jobs.publish.steps, /makes the release/, { isReleased: true })).toMatchObject({
+  expect(runStep(jobs.publish.steps, /makes the release/, { latestRelease: 'v1.2.0' })).toMatchObject({
     status: 1,
     stdout: '::error::v1.2.0 is released already.\n',
-    calls: [expect.stringMatching(/^gh release view/)],
+    calls: [expect.stringMatching(/^gh release list/)],
+  })
+})
+
+it('pushes nothing if GitHub doesn’t say which releases there are', () => {
+  expect(runStep(jobs.publish.steps, /makes the release/, { failing: 'release' })).toMatchObject({
+    status: 1,
+    calls: [expect.stringMatching(/^gh release list/)],
   })
 })
 

@@ -76,7 +76,7 @@ it('has read-only access except to publish a release, stores no credentials, and
   }
 })
 
-it('lets the job that publishes write only for a tag, after the others, and without an action or a checkout', () => {
+it('publishes only for a tag, after the other jobs, and uses no action for it', () => {
   const { on, jobs } = read('release')
 
   expect(on).toEqual({ push: { tags: ['v*'] } })

@@ -2,11 +2,11 @@ import type { BoardCommand } from '#domains/board/model/schema'
 
 type CommandType = BoardCommand['type']
 
-/** Who may send a command and when, and what else goes by its type. */
+/** Who may send a command, when, and how it is handled. */
 type Access = {
   /** Who may send the command. `table` means moderators and, in a split room, also the people at that table. */
   by: 'participants' | 'table' | 'moderators'
-  /** The command is recorded in the moderator log, where it can be undone. */
+  /** The command is recorded in the moderator log, where most can be undone. */
   logged?: true
   /** The command also works on a closed board. */
   closed?: true
@@ -23,11 +23,11 @@ type Access = {
   noUndo?: 'skip' | 'stop'
   /** Sending it doesn't count as taking part in the meeting. */
   noAttendance?: true
-  /** A page sends it without anyone's press, so it doesn't show that a person came later, or still uses the board. */
+  /** A page may send it by itself, so it is no sign that a person is there. */
   automatic?: true
   /**
    * The event is locked before the board (rule 1 in docs/architecture.md). A command needs this if it or a trigger may
-   * write to the event, or to the notes: saving notes locks the board after the notes, which would deadlock.
+   * write to the event or the notes. Saving notes locks the notes, then the board, so without it the two could deadlock.
    */
   locksEvent?: true
 }
@@ -35,6 +35,7 @@ type Access = {
 const ACCESS = {
   propose: { by: 'participants' },
   'carry-in': { by: 'participants' },
+  // Logged only when a moderator changes a title, in decide/decide.ts.
   'edit-topic': { by: 'participants', noUndo: 'skip' },
   'withdraw-topic': { by: 'participants', resting: true },
   'remove-topic': { by: 'moderators', logged: true },

@@ -50,7 +50,7 @@ export function isUntouched(progress: Progress, topicId: Id, now: Instant): bool
   return !hasRunLonger && ![...progress.lines, ...progress.rounds].some((item) => item.topicId === topicId)
 }
 
-/** Whether the API's `keepUntouched` parks a topic instead of finishing it: once any has a note, or ran two minutes. */
+/** Whether the API's `keepUntouched` parks a topic. It does once any topic has a note or has run two minutes. */
 export function parksUntouchedTopic(progress: Progress, now: Instant): boolean {
   return (
     progress.lines.length > 0 ||
