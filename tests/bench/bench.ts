@@ -27,8 +27,9 @@ export type Size = {
   storm: number
   otherStorms: readonly number[]
   stormSeconds: number
-  /** Voters in a room of ordinary size. */
+  /** Voters in a room of ordinary size, and their rounds in `crowd:votes`. */
   voters: number
+  voteRounds: number
   /** People at each of 12 tables, and the timeboxes that are measured there. */
   atEachTable: number
   timeboxes: number
@@ -77,6 +78,7 @@ export const full: Size = {
   otherStorms: [250, 1_000],
   stormSeconds: 10,
   voters: 100,
+  voteRounds: 9,
   atEachTable: 10,
   timeboxes: 7,
   fewResume: 10,
@@ -115,6 +117,7 @@ export const quick: Size = {
   otherStorms: [10],
   stormSeconds: 1,
   voters: 10,
+  voteRounds: 1,
   atEachTable: 2,
   timeboxes: 1,
   fewResume: 3,

@@ -1,18 +1,29 @@
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 
 /** Clock ticks per second in /proc, which is 100 on every Linux that Node supports. */
 const TICKS = 100
 
 /** The CPU seconds of a process with all its threads. NaN without /proc. */
 export async function cpuSeconds(pid: number): Promise<number> {
+  return (await readStat(pid)).own
+}
+
+/** The CPU seconds of a process and its children, running or ended, as for all of PostgreSQL. NaN without /proc. */
+export async function cpuSecondsWithChildren(pid: number): Promise<number> {
+  const pids = (await readdir('/proc').catch(() => [])).map(Number).filter(Number.isInteger)
+  const children = (await Promise.all(pids.map(readStat))).filter(({ parent }) => parent === pid)
+
+  const { own, ofEndedChildren } = await readStat(pid)
+  return children.reduce((sum, child) => sum + child.own, own + ofEndedChildren)
+}
+
+async function readStat(pid: number): Promise<{ parent: number; own: number; ofEndedChildren: number }> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '')
-  // Fields 14 and 15 (proc_pid_stat(5)). The second field, in parentheses, may contain spaces.
-  const [user, system] = stat
-    .slice(stat.lastIndexOf(')') + 2)
-    .split(' ')
-    .slice(11, 13)
-    .map(Number)
-  return ((user ?? Number.NaN) + (system ?? Number.NaN)) / TICKS
+  // The numbers are those of proc_pid_stat(5). The second field, in parentheses, may contain spaces.
+  const fromThird = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+  const field = (number: number) => Number(fromThird[number - 3])
+
+  return { parent: field(4), own: (field(14) + field(15)) / TICKS, ofEndedChildren: (field(16) + field(17)) / TICKS }
 }
 
 /** The most resident memory that a process has had, in MB. NaN without /proc. */

@@ -22,6 +22,10 @@ function inShort(...parts: Part[]): Part {
   }
 }
 
+/** Alone, the votes get more rounds: three slow votes decide a round's p99. */
+const measureVotesAlone: Part = (bench) =>
+  measureVotes({ ...bench, size: { ...bench.size, rounds: bench.size.voteRounds } })
+
 /** The rush after an invitation: everyone opens the page, RSVPs and votes. Members come first, while all sites are equally warm. */
 export const measureCrowd = inShort(
   arrivals(members, visits, invited),
@@ -38,7 +42,7 @@ export const crowdPieces: Readonly<Record<string, Part>> = {
   'crowd:visits': inShort(arrivals(visits)),
   'crowd:invited': inShort(arrivals(invited)),
   'crowd:confirms': inShort(measureConfirms),
-  'crowd:votes': inShort(measureVotes),
+  'crowd:votes': measureVotesAlone,
   'crowd:tables': inShort(measureTables),
   'crowd:storm': inShort(measureStorm),
 }

@@ -5,7 +5,7 @@ import { pidOf } from '#lib/cli/serve/running'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import type { Bench } from '#tests/bench/bench'
 import { shellEnv } from '#tests/bench/clone'
-import { cpuSeconds, peakMb } from '#tests/bench/cpu'
+import { cpuSeconds, cpuSecondsWithChildren, peakMb } from '#tests/bench/cpu'
 import { startProgram } from '#tests/bench/program'
 import { isMonthly } from '#tests/support/community/meeting'
 import { freePort } from '#tests/support/network/ports'
@@ -23,6 +23,8 @@ export type Site = {
   identity: { instance: string; secret: string }
   /** CPU seconds of its process since the start, without the database. */
   cpuSeconds(): Promise<number>
+  /** CPU seconds of its PostgreSQL since the start. */
+  databaseCpuSeconds(): Promise<number>
   /** The most resident memory that its process has had, in MB. */
   peakMb(): Promise<number>
   /** Stops the process and starts a new one on the same port. */
@@ -74,6 +76,7 @@ export async function openSite(
     databaseUrl: database.url,
     identity,
     cpuSeconds: () => cpuSeconds(pid()),
+    databaseCpuSeconds: () => cpuSecondsWithChildren(database.pid),
     peakMb: () => peakMb(pid()),
     restart: async () => {
       await program.stop()

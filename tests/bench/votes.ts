@@ -25,7 +25,7 @@ export async function measureVotes(bench: Bench): Promise<Findings> {
     ],
     notes: [
       `${voters} vote: like the storm, but at random moments within ${stormSeconds} s, the same in each run. CPU: of the ` +
-        `serving process, without the database. ${releaseNote(oldSite)}`,
+        `serving process and its PostgreSQL; the broadcaster has none. Medians of ${rounds} rounds. ${releaseNote(oldSite)}`,
     ],
   }
 }
@@ -38,7 +38,8 @@ async function voting(bench: Bench, site: Site): Promise<{ run(): Promise<Figure
   return {
     run: async () => {
       const storm = await openOurs(bench, site, boards.shift() ?? '', voters)
-      const figures = await blow(bench, voters, storm, momentsOf(voters))
+      const cpuSeconds = async () => (await site.cpuSeconds()) + (await site.databaseCpuSeconds())
+      const figures = await blow(bench, voters, { ...storm, cpuSeconds }, momentsOf(voters))
       frameBytes = storm.readers.frameBytes()
       return figures
     },
