@@ -2,6 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keepHeapSmall } from '#lib/cli/serve/heap'
 import { trackStream } from '#lib/realtime/open-stream-registry'
+import { minuteMs } from '#lib/time/lengths'
 import { minimumNodeVersion } from '../../../lib/programs/install.mjs'
 
 // Other files have loaded these modules without the mock, or load them after this one.
@@ -30,7 +31,7 @@ function flagsAfterASecond() {
   return vi.mocked(setFlagsFromString).mock.calls.map(([flag]) => flag)
 }
 
-it('collects garbage early, except while a large room reads a board', () => {
+it('collects garbage early, except while a large room reads a board, and for a quarter of an hour after it', () => {
   const [early, late] = ['--heap-growing-percent=30', '--heap-growing-percent=0']
   keepHeapSmall()
   const ends = Array.from({ length: 49 }, () => trackStream(() => undefined))
@@ -38,6 +39,9 @@ it('collects garbage early, except while a large room reads a board', () => {
   ends.push(trackStream(() => undefined))
   expect(flagsAfterASecond()).toEqual([early, late])
   for (const end of ends) end()
+  vi.advanceTimersByTime(14 * minuteMs)
+  expect(flagsAfterASecond()).toEqual([early, late])
+  vi.advanceTimersByTime(minuteMs)
   expect(flagsAfterASecond()).toEqual([early, late, early])
 })
 
