@@ -1,6 +1,7 @@
 import type { Id } from '#domains/board/model/state'
 import { staysOpenMs } from '#domains/events/meeting-links/api'
 import type { Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 
 /** A person who is known by their session or their seat. `moderator` is true for organizers and this event's moderators. */
@@ -24,14 +25,18 @@ export type Identity = {
   seat?: { generation: number; hasRole: boolean; expired: boolean }
 }
 
-type IdentityRow = Omit<Identity, 'seat'> & { id: Id; generation: number | null; expired: boolean }
+export type IdentityRow = Omit<Identity, 'seat'> & { id: Id; generation: number | null; expired: boolean }
 
 /** The people behind these sessions and RSVPs, by those ids. Leaves out sessions and RSVPs that have ended. */
 export async function readIdentities(tx: Tx, boardId: Id, ids: readonly Id[]): Promise<ReadonlyMap<Id, Identity>> {
   if (ids.length === 0) return new Map()
 
-  const rows = await tx.$queryRaw<IdentityRow[]>`
-    ${prepared} SELECT c."id", c."generation", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
+  return identitiesOfRows(await tx.$queryRaw<IdentityRow[]>`${prepared} ${identityRowsSql(boardId, ids)}`)
+}
+
+export function identityRowsSql(boardId: Id, ids: readonly Id[]): Prisma.Sql {
+  return Prisma.sql`
+    SELECT c."id", c."generation", p."id" AS "personId", p."name", p."role" = 'organizer' AS "organizer",
       p."role" = 'organizer' OR m."personId" IS NOT NULL AS "moderator",
       r."status" IS NOT DISTINCT FROM 'going' AS "going", r."awaitsApproval" IS TRUE AS "unapproved",
       r."cameAt" IS NOT NULL AND e."checkInsRead" AS "checkedIn", p."nameHidden",
@@ -47,6 +52,9 @@ export async function readIdentities(tx: Tx, boardId: Id, ids: readonly Id[]): P
     LEFT JOIN "Event" e ON e."id" = r."eventId"
     LEFT JOIN "EventModerator" m ON m."personId" = p."id" AND m."eventId" = ${boardId}::uuid
     WHERE p."removedAt" IS NULL`
+}
+
+export function identitiesOfRows(rows: readonly IdentityRow[]): ReadonlyMap<Id, Identity> {
   return new Map(rows.map((row) => [row.id, identityOfRow(row)]))
 }
 

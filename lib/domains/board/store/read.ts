@@ -6,6 +6,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { offsetsAround } from '#lib/time/zone-rules'
 import { boardFromRows, type StoredBoardRow } from './board-row-mapping.ts'
+import { type Identity, type IdentityRow, identitiesOfRows, identityRowsSql } from './identities.ts'
 import {
   actTable,
   boardColumns,
@@ -62,16 +63,30 @@ export async function findEventByJoinCode(
   return board?.event ?? null
 }
 
-type LockedVersion = Pick<StoredBoard, 'status' | 'now'> & { meeting: MeetingTimes; version: number; repeats: boolean }
+type LockedVersion = Pick<StoredBoard, 'status' | 'now'> & {
+  meeting: MeetingTimes
+  version: number
+  repeats: boolean
+  people: ReadonlyMap<Id, Identity>
+}
 
 /**
  * Locks a board without waiting. Returns null if the board is locked or missing. Otherwise returns its version, the
- * event's state, the database's time, and whether any of `commandIds` was accepted before.
+ * event's state, the database's time, whether any of `commandIds` was accepted before, and the people behind `senders`.
  * If the version is not the one the caller expects, another transaction has committed, and the rest may be outdated.
  */
-export async function tryLockBoard(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
-  const rows = await tx.$queryRaw<LockedVersion[]>`
-    ${prepared} SELECT b."version", e."status"::text AS "status",
+export async function tryLockBoard(
+  tx: Tx,
+  boardId: Id,
+  commandIds: readonly Id[],
+  senders: readonly Id[],
+): Promise<LockedVersion | null> {
+  const people =
+    senders.length > 0
+      ? Prisma.sql`(SELECT json_agg(sender) FROM (${identityRowsSql(boardId, senders)}) sender)`
+      : Prisma.sql`NULL::json`
+  const rows = await tx.$queryRaw<(Omit<LockedVersion, 'people'> & { people: IdentityRow[] | null })[]>`
+    ${prepared} SELECT b."version", e."status"::text AS "status", ${people} AS "people",
       json_build_object('startsAt', e."startsAt", 'endsAt', e."endsAt", 'overAt', e."overAt",
         'hasTime', e."startTime" IS NOT NULL, 'hasNotes', ${hasNotes}) AS "meeting",
       (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "now",
@@ -79,7 +94,7 @@ export async function tryLockBoard(tx: Tx, boardId: Id, commandIds: readonly Id[
         WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])) AS "repeats"
     FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ${boardId}::uuid FOR UPDATE OF b SKIP LOCKED`
   const row = rows[0]
-  return row ? { ...row, now: Math.floor(row.now) } : null
+  return row ? { ...row, now: Math.floor(row.now), people: identitiesOfRows(row.people ?? []) } : null
 }
 
 /** SQL: whether the event aliased `e` has published notes. */

@@ -1,7 +1,7 @@
 import { diffMaps } from '#domains/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#domains/board/model/state'
 import { lockEarlierTopics } from '#domains/board/store/carry-over'
-import { readIdentities } from '#domains/board/store/identities'
+import { type Identity, readIdentities } from '#domains/board/store/identities'
 import {
   type AcceptedCommand,
   type Answer,
@@ -47,13 +47,12 @@ export async function runCommandBatch(
   if (requests.some(needsEventLock)) await lockEvent(tx, boardId)
 
   // Only an organizer may create a draft event's board, and a missing board must be created before it can be locked. So
-  // this one role check runs before the lock; all others run after it.
+  // this one role check runs before the lock; all others run with or after it.
   const isSentByOrganizer = async () =>
     [...(await readIdentities(tx, boardId, senders)).values()].some(({ organizer }) => organizer)
-  const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
+  const found = await lockAndReadBoard(tx, boardId, cached, { ids, senders }, isSentByOrganizer)
   if (!found) return { answers: requests.map(refuseNoSuchBoard), board: null }
 
-  const people = await readIdentities(tx, boardId, senders)
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
   const batch = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
@@ -65,7 +64,7 @@ export async function runCommandBatch(
   if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
 
   const answers = requests.map((request) =>
-    batch.decideRequest(request, request.type === 'due' ? null : namedIdentityOf(request.claim, people)),
+    batch.decideRequest(request, request.type === 'due' ? null : namedIdentityOf(request.claim, found.people)),
   )
 
   await saveCommandBatch(tx, boardId, batch)
@@ -83,7 +82,7 @@ export async function runCommandsOnLockedBoard<T>(
   work: (batch: CommandBatch) => Promise<T> | T,
   { notAfter = Infinity } = {},
 ): Promise<T | null> {
-  const found = await lockAndReadBoard(tx, boardId, null, ids, async () => false)
+  const found = await lockAndReadBoard(tx, boardId, null, { ids, senders: [] }, async () => false)
   if (!found) return null
 
   const batch = new CommandBatch(boardId, { ...found, now: Math.min(found.now, notAfter) }, found.known)
@@ -93,15 +92,18 @@ export async function runCommandsOnLockedBoard<T>(
   return done
 }
 
-/** Locks and reads a board, or creates it. `known` has the commands among `ids` that were accepted before. */
+/** `known` has the commands that were accepted before, and `people` the senders whose session or seat is valid. */
+type BoardAndSenders = LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand>; people: ReadonlyMap<Id, Identity> }
+
+/** Locks and reads a board, or creates it. `ids` are those of the commands, and `senders` those of sessions and seats. */
 async function lockAndReadBoard(
   tx: Tx,
   boardId: Id,
   cached: Board | null,
-  ids: readonly Id[],
+  { ids, senders }: { ids: readonly Id[]; senders: readonly Id[] },
   isSentByOrganizer: () => Promise<boolean>,
-): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
-  const free = cached && (await tryLockBoard(tx, boardId, ids))
+): Promise<BoardAndSenders | null> {
+  const free = cached && (await tryLockBoard(tx, boardId, ids, senders))
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? ids : []) }
 
@@ -110,10 +112,13 @@ async function lockAndReadBoard(
     if (!(await lockBoard(tx, boardId))) return null
   }
 
-  // Read the board in a new statement. The one that waited for the lock can't see what was committed during the wait,
-  // and its timestamp could be too early.
+  // Read the board and the senders in new statements. The one that waited for the lock can't see what was committed
+  // during the wait, such as a sign-out, and its timestamp could be too early.
   const found = await readBoard(tx, boardId)
-  return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
+  if (!found) return null
+
+  const known = await readAcceptedCommands(tx, boardId, ids)
+  return { ...found, known, people: await readIdentities(tx, boardId, senders) }
 }
 
 async function saveCommandBatch(

@@ -23,6 +23,7 @@ import {
   stranger,
 } from '#tests/integration/support/board'
 import { whilePagesWait } from '#tests/integration/support/full-pool'
+import { statementsOf, waitingForLocks } from '#tests/integration/support/statements'
 import { replay, withoutWords } from '#tests/support/board/replay'
 
 // @essential because no one may get past the vote limit.
@@ -218,6 +219,33 @@ it('sees what changed while a command waited for the lock, even if the board did
     return { vote }
   })
   expect(codeOf(await vote)).toBe('event-cancelled')
+})
+
+it('refuses a member who signed out while their command waited for the lock', async () => {
+  const { boardId, topics } = await aVote()
+  const { claim, personId } = await aMember()
+  accepted(await run(claim, boardId, { type: 'vote', topicId: topics[0] ?? '' }))
+
+  const { vote } = await transaction(async (tx) => {
+    await lockBoard(tx, boardId)
+    const vote = run(claim, boardId, { type: 'vote', topicId: topics[1] ?? '' })
+    await expect.poll(waitingForLocks).toBe(1)
+    await tx.session.deleteMany({ where: { personId } })
+    return { vote }
+  })
+
+  expect(codeOf(await vote)).toBe('signed-out')
+})
+
+it('takes four statements for a member’s vote, as for a guest’s', async () => {
+  const { boardId, guest, topics } = await aVote()
+  const { claim: member } = await aMember()
+  await aTopic(member, boardId)
+
+  for (const claim of [member, guest]) {
+    const vote = async () => accepted(await run(claim, boardId, { type: 'vote', topicId: topics[0] ?? '' }))
+    expect(await statementsOf(vote)).toBe(4)
+  }
 })
 
 it('hides the board of a draft from everyone but organizers', async () => {
