@@ -292,7 +292,11 @@ export class Room {
 
   /** Schedules sending the changes. The first change is sent at once; later ones are batched (`patchDelayMs`). */
   #flushSoon(): void {
-    this.#scheduleOnce('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
+    const waitMs = Math.max(0, this.#nextFlushAt - performance.now())
+    this.#scheduleOnce('flush', waitMs, () => this.#flush())
+
+    // A timer of 0 ms would run only after the command's answer is written. That can wait: its sender shows the result already.
+    if (waitMs === 0) queueMicrotask(() => this.#timers.has('flush') && this.#flush())
   }
 
   #flush(): void {

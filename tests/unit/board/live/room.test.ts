@@ -37,6 +37,27 @@ function told(room: Room, board: Board): void {
   vi.advanceTimersByTime(1_000)
 }
 
+it('sends a lone change without waiting for a timer, and collects those that follow it', async () => {
+  const first = withTopics()
+  const room = roomWith(aBoard())
+  const ana = enter(room, 'ana')
+  const countPatches = () => ana.sent().match(/event: patch/g)?.length
+
+  room.live.accept(first)
+  await Promise.resolve()
+  expect(countPatches()).toBe(1)
+
+  const second = act(first, by('bo'), { type: 'vote', topicId: 'tea' })
+  for (const board of [second, act(second, by('bo'), { type: 'vote', topicId: 'naps' })]) {
+    room.live.accept(board)
+    await Promise.resolve()
+  }
+  expect(countPatches()).toBe(1)
+
+  vi.advanceTimersByTime(1_000)
+  expect(countPatches()).toBe(2)
+})
+
 describe('a kind of view without readers', () => {
   // Ana stays. The only wall screen is switched off before Tea is hidden, and on again while later changes have not
   // been sent yet.
