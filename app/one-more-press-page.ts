@@ -4,6 +4,7 @@ import { accentCssVariablesOf } from '#domains/site/rules-accent-color'
 import type { SiteView } from '#domains/site/view'
 import type { Theme } from '#lib/http/color-themes'
 import { siteStylesheets } from '#lib/http/page-files'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { hiddenFieldsHtml, htmlResponse, type SentForm } from '#lib/http/response/error-and-redirect-pages'
 import { themeOf } from '#lib/http/theme-cookie'
 import { siteLanguage } from '#lib/language'
@@ -20,7 +21,7 @@ const fontVariables = {
 }
 
 /** Answers a doubtful form. Next renders no page for a route's POST, and a redirect would have to store the values. */
-export async function oneMorePressPage(request: Request, form: SentForm, email: string | null): Promise<Response> {
+export async function oneMorePressPage(request: ApiRequest, form: SentForm, email: string | null): Promise<Response> {
   const title = t('Nothing was sent yet')
   const lead = t('Please press once more. That helps us keep out spam.')
   const address = email

@@ -1,6 +1,12 @@
 import type { IncomingMessage } from 'node:http'
 import { isApiPath } from '#lib/path-classes'
 
+/** The part of a `Request` that handlers read. A route that bypasses Next gets no more, since a whole one is slow to make. */
+export type ApiRequest = Pick<Request, 'method' | 'url' | 'signal'> & {
+  headers: Pick<Headers, 'get'>
+  body: AsyncIterable<Uint8Array> | Iterable<Uint8Array> | null
+}
+
 export function pathOf(url: string): string {
   return url.split('?')[0] ?? ''
 }

@@ -4,6 +4,7 @@ import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 
 /** The health check. It answers 503 if the database is unreachable or the server is stopping. */
 export const GET = handle(api.readHealth, async ({ request }) => {
@@ -18,7 +19,7 @@ export const GET = handle(api.readHealth, async ({ request }) => {
 })
 
 /** Localhost and organizers may see the health details. While the database is down, only localhost may. */
-async function maySeeHealthDetails(request: Request): Promise<boolean> {
+async function maySeeHealthDetails(request: ApiRequest): Promise<boolean> {
   if (requireRequestContext().loopback) return true
   return isOrganizer(await actorOfCookieHeader(request.headers.get('cookie')).catch(() => visitor))
 }

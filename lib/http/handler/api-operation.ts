@@ -1,4 +1,5 @@
 import type { z } from 'zod'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 
 type Schema = z.ZodType | undefined
 
@@ -62,8 +63,16 @@ export function operation<P extends Schema = undefined, Q extends Schema = undef
   return one
 }
 
-/** A handler with its operation, which the OpenAPI document and the tests read. */
-export type Handler = ((
-  request: Request,
+/** A successful answer in JSON, before it becomes a `Response`. */
+export type JsonAnswer = { status: number; headers: Map<string, string>; json: string }
+
+type Route<Answer> = (
+  request: ApiRequest,
   context: { params: Promise<Record<string, string | string[]>> },
-) => Promise<Response>) & { operation: Operation | null }
+) => Promise<Answer>
+
+/**
+ * A handler with its operation, which the OpenAPI document and the tests read. `answerDirectly` is the same handler
+ * without its last step, which makes a `Response` for Next.
+ */
+export type Handler = Route<Response> & { operation: Operation | null; answerDirectly?: Route<Response | JsonAnswer> }

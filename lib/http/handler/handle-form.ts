@@ -5,6 +5,7 @@ import { type Browser, identifyBrowser } from '#lib/http/browser-identity'
 import { correctAddressPrompt, saveFormDraft } from '#lib/http/form-drafts'
 import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import {
   externalRedirectPage,
   rateLimitPage,
@@ -43,7 +44,7 @@ const maxLengthInUrl = 200
 
 export type FormCall<P extends Schema, B extends z.ZodType> = {
   actor: Actor
-  request: Request
+  request: ApiRequest
   address: string
   browser: Browser
   params: SchemaOutput<P>
@@ -55,7 +56,7 @@ export type FormResult = { to: string; status?: number; json?: unknown; cookies?
 
 /** Decides whether a valid request takes effect: calls `accept`, or answers with a page. `form` is null for JSON. */
 export type FormScreen = (
-  call: { actor: Actor; request: Request; body: unknown; form: SentForm | null },
+  call: { actor: Actor; request: ApiRequest; body: unknown; form: SentForm | null },
   accept: () => Promise<Result<FormResult>>,
 ) => Promise<Result<FormResult> | Response>
 
@@ -65,7 +66,7 @@ type Screening<P extends Schema, B extends z.ZodType> = {
   validate?: (call: FormCall<P, B>) => Promise<Result<unknown>>
 }
 
-const sentFormOf = (request: Request, data: unknown): SentForm => ({
+const sentFormOf = (request: ApiRequest, data: unknown): SentForm => ({
   action: new URL(request.url).pathname,
   values: textValues(data),
 })
@@ -153,7 +154,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   const spec = { ...form, params: operation.params as P, body: operation.body }
 
   /** Checks the origin, parameters and content type, then reads the body without validating it. */
-  const read = async (request: Request, given: Promise<unknown>) => {
+  const read = async (request: ApiRequest, given: Promise<unknown>) => {
     const origin = checkOrigin(request)
     if (!origin.ok) return origin
     const params = await checkParams(spec.params, given)
@@ -174,7 +175,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     return valid.ok ? done : valid
   }
 
-  const answer = async (request: Request, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
+  const answer = async (request: ApiRequest, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
     const browser = identifyBrowser(cookie)
     const body = parseIfSchemaGiven(spec.body, data)
@@ -201,7 +202,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 
-  const route = async (request: Request, context: { params: Promise<unknown> }) => {
+  const route = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
     const sent = await read(request, context.params)
     if (!sent.ok) return withErrorPage(request, problemResponse(sent.failure))
     const { params, kind, data } = sent.value

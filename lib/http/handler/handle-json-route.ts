@@ -7,12 +7,13 @@ import { env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { limitApiRequestsPerToken } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { withErrorPage } from '#lib/http/response/error-and-redirect-pages'
 import { problemResponse, problemType, serializeProblemJson } from '#lib/http/response/problem-response'
 import { log } from '#lib/log'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import type { Handler, Operation } from './api-operation.ts'
+import type { Handler, JsonAnswer, Operation } from './api-operation.ts'
 import { bodyLimitOf, largestTextBody } from './body-limit.ts'
 import { parse } from './parse-with-schema.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
@@ -23,7 +24,7 @@ export type SchemaOutput<S extends Schema> = S extends z.ZodType ? z.output<S> :
 
 export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
   actor: Actor
-  request: Request
+  request: ApiRequest
   address: string
   params: SchemaOutput<P>
   query: SchemaOutput<Q>
@@ -31,7 +32,7 @@ export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
 }
 
 /** Refuses state-changing requests from other sites (CSRF), for everything under /api without `anyOrigin`. */
-export function checkOrigin(request: Request): Result<null> {
+export function checkOrigin(request: ApiRequest): Result<null> {
   if (request.method === 'GET' || request.method === 'HEAD') return ok(null)
   const header = (name: string) => request.headers.get(name)
   if (passesOriginCheck(header, ownOrigins(env().mode, env().siteUrl, header('host')))) return ok(null)
@@ -52,7 +53,7 @@ export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): 
 }
 
 async function readAndValidateJsonBody<B extends Schema>(
-  request: Request,
+  request: ApiRequest,
   schema: B,
   actor: Actor,
 ): Promise<Result<SchemaOutput<B>>> {
@@ -72,7 +73,7 @@ export function badTokenError(): ReturnType<typeof fail> {
 }
 
 /** Identifies the caller by their access token, or else by their session. */
-async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
+async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: ApiRequest) {
   const token = byToken ? bearerToken(request.headers.get('authorization')) : null
   if (token === null) return ok(identify === false ? visitor : await actorOfCookieHeader(request.headers.get('cookie')))
   const actor = await actorOfToken(token)
@@ -81,12 +82,14 @@ async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' 
   return limited.ok ? ok(actor) : limited
 }
 
+const jsonHeaders = new Map(Object.entries({ 'cache-control': 'no-store', 'content-type': 'application/json' }))
+
 async function handleRequest<P extends Schema, Q extends Schema, B extends Schema>(
   spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'anyOrigin' | 'status'>,
   work: (call: ApiCall<P, Q, B>) => Promise<Result<unknown> | Response>,
-  request: Request,
+  request: ApiRequest,
   given: Promise<unknown>,
-): Promise<Response> {
+): Promise<Response | JsonAnswer> {
   const origin = spec.anyOrigin ? ok(null) : checkOrigin(request)
   if (!origin.ok) return problemResponse(origin.failure)
   const params = await checkParams(spec.params as P, given)
@@ -109,7 +112,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   })
   if (done instanceof Response) return done
   if (!done.ok) return problemResponse(done.failure)
-  return Response.json(done.value, { status: spec.status ?? 200, headers: { 'cache-control': 'no-store' } })
+  return { status: spec.status ?? 200, headers: jsonHeaders, json: JSON.stringify(done.value) }
 }
 
 /** Handles an uncaught error: logs it and answers 500, or 503 with Retry-After if the database is unavailable. */
@@ -145,7 +148,16 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
 ): Handler {
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
-  const route = async (request: Request, context: { params: Promise<unknown> }) =>
-    withErrorPage(request, await handleRequest(spec, work, request, context.params).catch(unexpectedErrorResponse))
-  return Object.assign(route, { operation: operation as Operation | null })
+
+  const answerDirectly = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
+    const answer = await handleRequest(spec, work, request, context.params).catch(unexpectedErrorResponse)
+    return answer instanceof Response ? withErrorPage(request, answer) : answer
+  }
+  const route = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
+    const answer = await answerDirectly(request, context)
+    return answer instanceof Response
+      ? answer
+      : new Response(answer.json, { status: answer.status, headers: [...answer.headers] })
+  }
+  return Object.assign(route, { operation: operation as Operation | null, answerDirectly })
 }

@@ -1,5 +1,6 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { env } from '#lib/env'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { problemResponse } from '#lib/http/response/problem-response'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
@@ -21,7 +22,7 @@ function secretOfAuthHeader(header: string | null): string {
 }
 
 /** Checks the request's secret, then reads the body that the mail provider posted. */
-async function readInboundEmailBody(request: Request): Promise<Result<InboundBody>> {
+async function readInboundEmailBody(request: ApiRequest): Promise<Result<InboundBody>> {
   const { mailInboundSecret } = env()
   if (!mailInboundSecret)
     return fail('not-found', 'inbound-off', t('This site takes no emails. Set MAIL_INBOUND_SECRET to change that.'))
@@ -51,7 +52,7 @@ async function readInboundEmailBody(request: Request): Promise<Result<InboundBod
 
 /** Authenticates a request to the webhook for inbound email, and passes its body to `receive`. */
 export async function handleInboundEmail<T>(
-  request: Request,
+  request: ApiRequest,
   receive: (body: InboundBody) => Promise<Result<T>>,
 ): Promise<Result<{ done: T }> | Response> {
   const body = await readInboundEmailBody(request)

@@ -1,3 +1,4 @@
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -8,36 +9,27 @@ const unreadableBodyFailure = () =>
 const bodyTooLargeFailure = (limit: number) => fail('too-large', 'body-too-large', bodyTooLargeMessage(limit))
 
 /** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
-async function readBodyBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
+async function readBodyBytes(request: ApiRequest, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure(limit)
   const chunks: Uint8Array[] = []
   let size = 0
-  if (request.body) {
-    const reader = request.body.getReader()
-    for (;;) {
-      const { done, value } = await reader.read().catch(handleClientDisconnect)
-      if (value === undefined) {
-        if (done) break
-        return unreadableBodyFailure()
-      }
-      size += value.byteLength
-      if (size > limit) {
-        await reader.cancel()
-        return bodyTooLargeFailure(limit)
-      }
-      chunks.push(value)
+
+  try {
+    for await (const chunk of request.body ?? []) {
+      size += chunk.byteLength
+      if (size > limit) return bodyTooLargeFailure(limit)
+      chunks.push(chunk)
     }
+  } catch (error) {
+    // This is no error of ours, so it is only logged for debugging.
+    log().debug({ err: error }, 'the client disconnected while sending a body')
+    return unreadableBodyFailure()
   }
+
   return ok(Buffer.concat(chunks))
 }
 
-/** Handles a client that disconnected while sending. This is no error of ours, so it is only logged for debugging. */
-function handleClientDisconnect(error: unknown): { done: false; value: undefined } {
-  log().debug({ err: error }, 'the client disconnected while sending a body')
-  return { done: false, value: undefined }
-}
-
-export function bodyKind(request: Request): 'json' | 'form' | null {
+export function bodyKind(request: ApiRequest): 'json' | 'form' | null {
   const type = (request.headers.get('content-type') ?? '').split(';')[0]?.trim().toLowerCase()
   if (type === 'application/json') return 'json'
   return type === 'application/x-www-form-urlencoded' ? 'form' : null
@@ -45,7 +37,7 @@ export function bodyKind(request: Request): 'json' | 'form' | null {
 
 /** Parses a body without validating it. Refuses one that is too large, not UTF-8, or not JSON. */
 export async function readBody(
-  request: Request,
+  request: ApiRequest,
   kind: 'json' | 'form',
   limit = defaultBodyLimit,
 ): Promise<Result<unknown>> {

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
-import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
+import { type ApiRequest, headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
@@ -106,7 +106,7 @@ ${sent ? again : back}  <p><a href="/">${escapeHtml(t('Go to the home page'))}</
 }
 
 /** For browsers, turns problem+json into a page with the same status and headers. Other responses are unchanged. */
-export async function withErrorPage(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
+export async function withErrorPage(request: ApiRequest, answer: Response, sent?: SentForm): Promise<Response> {
   if (answer.headers.get('content-type') !== problemType) return answer
   if (!expectsHtmlPage(request.method, (name) => request.headers.get(name))) return answer
   const { detail } = (await answer.json()) as { detail: string }

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Handler as Route } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/body-limit'
-import { webHeadersOf } from '#lib/http/request-url-and-headers'
+import { type ApiRequest, headerOf } from '#lib/http/request-url-and-headers'
 import { singleton } from '#lib/singleton'
 import type { Handler } from './request-handler.ts'
 
@@ -34,12 +34,24 @@ async function callRoute(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const body = Buffer.concat(await request.toArray())
-  const webRequest = new Request(`http://here${request.url}`, { method: 'POST', headers: webHeadersOf(request), body })
+  const answer = await (route.answerDirectly ?? route)(await readApiRequest(request), {
+    params: Promise.resolve(params),
+  })
 
-  const webResponse = await route(webRequest, { params: Promise.resolve(params) })
+  response.statusCode = answer.status
+  response.setHeaders(answer.headers)
+  response.end(answer instanceof Response ? await answer.bytes() : answer.json)
+}
 
-  response.statusCode = webResponse.status
-  response.setHeaders(webResponse.headers)
-  response.end(await webResponse.bytes())
+/** These routes answer briefly, so they needn't hear that their client has gone. */
+const neverAborted = new AbortController().signal
+
+async function readApiRequest(request: IncomingMessage): Promise<ApiRequest> {
+  return {
+    method: 'POST',
+    url: `http://here${request.url}`,
+    headers: { get: (name) => headerOf(request, name.toLowerCase()) },
+    body: await request.toArray(),
+    signal: neverAborted,
+  }
 }

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { operation } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/body-limit'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { findRouteBypassingNext, registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
 const server = createServer(async (request, response) => {
@@ -17,8 +18,9 @@ const send = (path: string, init: RequestInit) =>
   fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`, { method: 'POST', ...init })
 
 beforeAll(async () => {
-  const echo = async (request: Request, { params }: { params: Promise<object> }) => {
-    const said = { ...(await params), cookie: request.headers.get('cookie'), body: await request.text() }
+  const echo = async (request: ApiRequest, { params }: { params: Promise<object> }) => {
+    const body = Buffer.concat(await Array.fromAsync(request.body ?? [])).toString()
+    const said = { ...(await params), cookie: request.headers.get('Cookie'), body }
     const headers = new Headers(['a=1', 'b=2'].map((cookie): [string, string] => ['set-cookie', cookie]))
     return Response.json(said, { status: 409, headers })
   }
