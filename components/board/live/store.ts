@@ -29,6 +29,7 @@ import { t } from '#lib/translation/t'
 import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
+import { withoutCountedVotes } from './counted-votes.ts'
 import type { ConnectionState } from './event-stream-connection.ts'
 import { boardPlace } from './places.ts'
 
@@ -203,7 +204,10 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       return
     }
 
-    const commands = pending.map(({ command }) => command)
+    const commands = withoutCountedVotes(
+      pending.map(({ command }) => command),
+      server.me?.votes ?? [],
+    )
     const shown = applyPendingCommands(
       withOwnAuthorship(server.view, server.me),
       server.me ?? defaultViewerStateOf(server.view, viewer),

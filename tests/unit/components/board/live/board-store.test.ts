@@ -51,6 +51,31 @@ describe('the board store', () => {
     expect(seen).toEqual([1])
   })
 
+  it('counts stacked votes and their taking back once, even if the stream is quicker than their answers', () => {
+    let board = withTopics(aBoard({ stacking: true }))
+    const store = aStore(board, 'ana')
+    const shown = () => [store.get().me?.votes.length, store.get().index.topics.get('tea')?.votes]
+    const pending: PendingCommand[] = []
+
+    for (const [type, count] of [
+      ['vote', 1],
+      ['vote', 2],
+      ['unvote', 1],
+    ] as const) {
+      const command = { id: `command ${pending.length}`, type, topicId: 'tea' }
+      pending.push({ ...pendingVote('tea'), command })
+      store.setPending([...pending], false)
+      expect(shown()).toEqual([count, count])
+
+      board = act(board, by('ana'), command)
+      store.batch(() => {
+        store.applySnapshot(viewBoard(board, 'participant'))
+        store.applyMe(privateViewOfParticipant(board, 'ana', false))
+      })
+      expect(shown()).toEqual([count, count])
+    }
+  })
+
   it('shows a refusal at the top of the board if its place is gone, and announces it once', () => {
     const store = aStore(early, 'ana')
     store.moveRefusalToBoard('propose dialog')
