@@ -22,7 +22,7 @@ function inShort(...parts: Part[]): Part {
   }
 }
 
-/** Alone, the votes get more rounds: three slow votes decide a round's p99. */
+/** Alone, the votes get more rounds: a round's p99 depends on its few slowest votes. */
 const measureVotesAlone: Part = (bench) =>
   measureVotes({ ...bench, size: { ...bench.size, rounds: bench.size.voteRounds } })
 

@@ -25,7 +25,7 @@ export async function measureVotes(bench: Bench): Promise<Findings> {
     ],
     notes: [
       `${voters} vote: like the storm, but at random moments within ${stormSeconds} s, the same in each run. CPU: of the ` +
-        `serving process and its PostgreSQL; the broadcaster has none. Medians of ${rounds} rounds. ${releaseNote(oldSite)}`,
+        `serving process and its PostgreSQL; the broadcaster has no database. Medians of ${rounds} rounds. ${releaseNote(oldSite)}`,
     ],
   }
 }

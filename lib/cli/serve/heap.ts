@@ -19,8 +19,9 @@ function hasHeapLimit(): boolean {
 }
 
 /**
- * Makes V8 collect garbage more often, except during a large meeting. By default, a machine with much memory lets the
- * heap grow to four times the live data. No size limit is set, so large imports and exports get enough memory.
+ * Makes V8 collect garbage more often, except during a large meeting and for 15 minutes after. By default, a machine
+ * with much memory lets the heap grow to four times the live data. No size limit is set, so large imports and exports
+ * get enough memory.
  */
 export function keepHeapSmall(): void {
   // Node warns that changing a V8 flag after the start can crash, so this runs only on the version that is tested.

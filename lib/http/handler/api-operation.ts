@@ -66,13 +66,16 @@ export function operation<P extends Schema = undefined, Q extends Schema = undef
 /** A successful answer in JSON, before it becomes a `Response`. */
 export type JsonAnswer = { status: number; headers: Map<string, string>; json: string }
 
-type Route<Answer> = (
+type RouteFunction<Answer> = (
   request: ApiRequest,
   context: { params: Promise<Record<string, string | string[]>> },
 ) => Promise<Answer>
 
 /**
- * A handler with its operation, which the OpenAPI document and the tests read. `answerDirectly` is the same handler
- * without its last step, which makes a `Response` for Next.
+ * A handler with its operation, which the OpenAPI document and the tests read. `withoutResponse` is the same handler
+ * without its last step, which makes a `Response` for Next. A form's handler has none.
  */
-export type Handler = Route<Response> & { operation: Operation | null; answerDirectly?: Route<Response | JsonAnswer> }
+export type Handler = RouteFunction<Response> & {
+  operation: Operation | null
+  withoutResponse?: RouteFunction<Response | JsonAnswer>
+}

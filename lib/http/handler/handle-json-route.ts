@@ -149,15 +149,15 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
 
-  const answerDirectly = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
+  const withoutResponse = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
     const answer = await handleRequest(spec, work, request, context.params).catch(unexpectedErrorResponse)
     return answer instanceof Response ? withErrorPage(request, answer) : answer
   }
   const route = async (request: ApiRequest, context: { params: Promise<unknown> }) => {
-    const answer = await answerDirectly(request, context)
+    const answer = await withoutResponse(request, context)
     return answer instanceof Response
       ? answer
       : new Response(answer.json, { status: answer.status, headers: [...answer.headers] })
   }
-  return Object.assign(route, { operation: operation as Operation | null, answerDirectly })
+  return Object.assign(route, { operation: operation as Operation | null, withoutResponse })
 }

@@ -34,7 +34,7 @@ async function callRoute(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const answer = await (route.answerDirectly ?? route)(await readApiRequest(request), {
+  const answer = await (route.withoutResponse ?? route)(await readApiRequest(request), {
     params: Promise.resolve(params),
   })
 
@@ -43,7 +43,7 @@ async function callRoute(
   response.end(answer instanceof Response ? await answer.bytes() : answer.json)
 }
 
-/** These routes answer briefly, so they needn't hear that their client has gone. */
+/** Only a stream listens to its request's signal, and none bypasses Next. */
 const neverAborted = new AbortController().signal
 
 async function readApiRequest(request: IncomingMessage): Promise<ApiRequest> {

@@ -34,7 +34,7 @@ const routes = {
   ),
 }
 
-/** Calls the route as Next does, which a query asks for here. */
+/** Calls the route as Next does. Used for URLs that end in `?whole`. */
 async function answerWithRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const [, kind, size = ''] = /(json|form)-cups\/(\w+)/.exec(request.url ?? '') ?? []
   const init = { method: 'POST', headers: webHeadersOf(request), body: Buffer.concat(await request.toArray()) }
@@ -61,7 +61,12 @@ type Sent = { size?: string; body?: BodyInit; headers?: Record<string, string> }
 
 async function send(kind: string, query: string, { size = 'small', body = '{"drink":"Tee ☕"}', headers }: Sent) {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/api/${kind}-cups/${size}${query}`
-  const answer = await fetch(url, { method: 'POST', body, headers: { 'content-type': 'application/json', ...headers } })
+  const answer = await fetch(url, {
+    method: 'POST',
+    redirect: 'manual',
+    body,
+    headers: { 'content-type': 'application/json', ...headers },
+  })
   const [type, caching] = ['content-type', 'cache-control'].map((name) => answer.headers.get(name))
 
   return { status: answer.status, type, caching, text: await answer.text() }
@@ -69,6 +74,7 @@ async function send(kind: string, query: string, { size = 'small', body = '{"dri
 
 it.each<[string, Sent, number]>([
   ['a valid request', {}, 201],
+  ['a browser’s request from another origin', { headers: { origin: 'null', accept: 'text/html' } }, 403],
   ['a refusal', { body: '{"drink":"Cocoa"}' }, 409],
   ['another origin', { headers: { origin: 'https://elsewhere.example.org' } }, 403],
   ['an invalid parameter', { size: 'huge' }, 404],
@@ -76,11 +82,21 @@ it.each<[string, Sent, number]>([
   ['an empty body', { body: '' }, 400],
   ['a body that isn’t UTF-8', { body: new Uint8Array([0x22, 0xff, 0x22]) }, 400],
   ['a body that breaks the schema', { body: '{"drink":"Peppermint tea"}' }, 422],
-])('answers %s alike with and without Next', async (_, sent, status) => {
+])('answers %s alike with a whole Request and without', async (_, sent, status) => {
   for (const kind of Object.keys(routes)) {
     const direct = await send(kind, '', sent)
 
     expect(direct.status, kind).toBe(status)
     expect(direct, kind).toEqual(await send(kind, '?whole', sent))
   }
+})
+
+it('answers with JSON that no cache keeps', async () => {
+  const answer = { status: 201, type: 'application/json', caching: 'no-store', text: '{"drink":"Tee ☕"}' }
+  expect(await send('json', '', {})).toEqual(answer)
+})
+
+it('redirects a browser’s form', async () => {
+  const headers = { 'content-type': 'application/x-www-form-urlencoded', accept: 'text/html' }
+  expect(await send('form', '', { body: 'drink=Tee', headers })).toMatchObject({ status: 303 })
 })

@@ -295,7 +295,7 @@ export class Room {
     const waitMs = Math.max(0, this.#nextFlushAt - performance.now())
     this.#scheduleOnce('flush', waitMs, () => this.#flush())
 
-    // A timer of 0 ms would run only after the command's answer is written. That can wait: its sender shows the result already.
+    // Sends before the command's answer is written, so that other screens needn't wait. The timer marks it as pending.
     if (waitMs === 0) queueMicrotask(() => this.#timers.has('flush') && this.#flush())
   }
 

@@ -72,18 +72,19 @@ type LockedVersion = Pick<StoredBoard, 'status' | 'now'> & {
 
 /**
  * Locks a board without waiting. Returns null if the board is locked or missing. Otherwise returns its version, the
- * event's state, the database's time, whether any of `commandIds` was accepted before, and the people behind `senders`.
+ * event's state, the database's time, whether any of `commandIds` was accepted before, and the people behind `senderIds`.
+ * All this is read as of the statement's start, so a wait for the lock could hide a sign-out: keep SKIP LOCKED.
  * If the version is not the one the caller expects, another transaction has committed, and the rest may be outdated.
  */
 export async function tryLockBoard(
   tx: Tx,
   boardId: Id,
   commandIds: readonly Id[],
-  senders: readonly Id[],
+  senderIds: readonly Id[],
 ): Promise<LockedVersion | null> {
   const people =
-    senders.length > 0
-      ? Prisma.sql`(SELECT json_agg(sender) FROM (${identityRowsSql(boardId, senders)}) sender)`
+    senderIds.length > 0
+      ? Prisma.sql`(SELECT json_agg(sender) FROM (${identityRowsSql(boardId, senderIds)}) sender)`
       : Prisma.sql`NULL::json`
   const rows = await tx.$queryRaw<(Omit<LockedVersion, 'people'> & { people: IdentityRow[] | null })[]>`
     ${prepared} SELECT b."version", e."status"::text AS "status", ${people} AS "people",

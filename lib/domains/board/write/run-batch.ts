@@ -37,10 +37,10 @@ export async function runCommandBatch(
   requests: readonly BoardRequest[],
   cached: Board | null,
 ): Promise<BatchResult> {
-  const senders = [
+  const senderIds = [
     ...new Set(requests.flatMap((request) => (request.type === 'due' ? [] : lookupIdsOf(request.claim)))),
   ]
-  const ids = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
+  const commandIds = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
 
@@ -49,8 +49,8 @@ export async function runCommandBatch(
   // Only an organizer may create a draft event's board, and a missing board must be created before it can be locked. So
   // this one role check runs before the lock; all others run with or after it.
   const isSentByOrganizer = async () =>
-    [...(await readIdentities(tx, boardId, senders)).values()].some(({ organizer }) => organizer)
-  const found = await lockAndReadBoard(tx, boardId, cached, { ids, senders }, isSentByOrganizer)
+    [...(await readIdentities(tx, boardId, senderIds)).values()].some(({ organizer }) => organizer)
+  const found = await lockAndReadBoard(tx, boardId, cached, { commandIds, senderIds }, isSentByOrganizer)
   if (!found) return { answers: requests.map(refuseNoSuchBoard), board: null }
 
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
@@ -73,16 +73,16 @@ export async function runCommandBatch(
 
 /**
  * Locks the board, runs `work` and saves. Null if there is no board. The caller must first lock the Person and Event
- * rows (rule 1 in docs/architecture.md). `ids` are the commands that `work` may send, so that retries are recognized.
+ * rows (rule 1 in docs/architecture.md). `commandIds` are the commands that `work` may send, so that retries are recognized.
  */
 export async function runCommandsOnLockedBoard<T>(
   tx: Tx,
   boardId: Id,
-  ids: readonly Id[],
+  commandIds: readonly Id[],
   work: (batch: CommandBatch) => Promise<T> | T,
   { notAfter = Infinity } = {},
 ): Promise<T | null> {
-  const found = await lockAndReadBoard(tx, boardId, null, { ids, senders: [] }, async () => false)
+  const found = await lockAndReadBoard(tx, boardId, null, { commandIds, senderIds: [] }, async () => false)
   if (!found) return null
 
   const batch = new CommandBatch(boardId, { ...found, now: Math.min(found.now, notAfter) }, found.known)
@@ -95,17 +95,17 @@ export async function runCommandsOnLockedBoard<T>(
 /** `known` has the commands that were accepted before, and `people` the senders whose session or seat is valid. */
 type BoardAndSenders = LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand>; people: ReadonlyMap<Id, Identity> }
 
-/** Locks and reads a board, or creates it. `ids` are those of the commands, and `senders` those of sessions and seats. */
+/** Locks and reads a board, or creates it. `senderIds` are those of sessions and seats. */
 async function lockAndReadBoard(
   tx: Tx,
   boardId: Id,
   cached: Board | null,
-  { ids, senders }: { ids: readonly Id[]; senders: readonly Id[] },
+  { commandIds, senderIds }: { commandIds: readonly Id[]; senderIds: readonly Id[] },
   isSentByOrganizer: () => Promise<boolean>,
 ): Promise<BoardAndSenders | null> {
-  const free = cached && (await tryLockBoard(tx, boardId, ids, senders))
+  const free = cached && (await tryLockBoard(tx, boardId, commandIds, senderIds))
   if (free && free.version === cached.version)
-    return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? ids : []) }
+    return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? commandIds : []) }
 
   if (!free && !(await lockBoard(tx, boardId))) {
     await createBoardIfMissing(tx, boardId, await isSentByOrganizer())
@@ -117,8 +117,8 @@ async function lockAndReadBoard(
   const found = await readBoard(tx, boardId)
   if (!found) return null
 
-  const known = await readAcceptedCommands(tx, boardId, ids)
-  return { ...found, known, people: await readIdentities(tx, boardId, senders) }
+  const known = await readAcceptedCommands(tx, boardId, commandIds)
+  return { ...found, known, people: await readIdentities(tx, boardId, senderIds) }
 }
 
 async function saveCommandBatch(

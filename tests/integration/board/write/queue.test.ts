@@ -237,6 +237,20 @@ it('refuses a member who signed out while their command waited for the lock', as
   expect(codeOf(await vote)).toBe('signed-out')
 })
 
+it('knows who is signed in after another process has changed the board', async () => {
+  const { boardId, guest, topics } = await aVote()
+  const { claim, personId } = await aMember()
+  const voteAfterOtherProcess = async (topicId = '') => {
+    const command = aCommand({ type: 'vote', topicId })
+    accepted(await new BoardQueues(() => undefined).push(boardId, { type: 'command', claim: guest, command }))
+    return codeOf(await run(claim, boardId, { type: 'vote', topicId }))
+  }
+
+  expect(await voteAfterOtherProcess(topics[0])).toBe('accepted')
+  await db().session.deleteMany({ where: { personId } })
+  expect(await voteAfterOtherProcess(topics[1])).toBe('signed-out')
+})
+
 it('takes four statements for a member’s vote, as for a guest’s', async () => {
   const { boardId, guest, topics } = await aVote()
   const { claim: member } = await aMember()
@@ -244,6 +258,7 @@ it('takes four statements for a member’s vote, as for a guest’s', async () =
 
   for (const claim of [member, guest]) {
     const vote = async () => accepted(await run(claim, boardId, { type: 'vote', topicId: topics[0] ?? '' }))
+    // BEGIN, the lock, the write and COMMIT.
     expect(await statementsOf(vote)).toBe(4)
   }
 })
