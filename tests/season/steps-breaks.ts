@@ -3,6 +3,7 @@ import { POST as answerRoute } from '#app/api/still-meeting/[token]/route'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
 import { stillMeetingToken } from '#domains/events/breaks/still-meeting-link'
 import { publishEvent, unpublishEvent } from '#domains/events/edit/commands'
+import { patternOf } from '#domains/events/recurrence/rules'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
 import { Breach } from '#tests/season/breach'
@@ -18,6 +19,12 @@ const openDatesOf = (world: World) =>
   world.events.filter(
     ({ seriesDate, status, startsAt }) => seriesDate && status === 'published' && +startsAt > world.time,
   )
+
+/** An earlier step may have ended the series. Then it rightly gets no more dates, and can't fall quiet. */
+async function hasEnd({ seriesId }: World): Promise<boolean> {
+  const { rule } = await db().series.findUniqueOrThrow({ where: { id: seriesId } })
+  return patternOf(rule).until !== null
+}
 
 export const takeBreak = userStep(
   'PERSON takes a break for some days',
@@ -41,7 +48,8 @@ export const resume = userStep('PERSON resumes the series', ['organizer'], {}, a
   valued(await resumeSeries(world.organizer, world.seriesId))
   await settle(world)
 
-  if (openDatesOf(world).length === 0) throw new Breach('Resume brings dates', 'there is none')
+  if (openDatesOf(world).length === 0 && !(await hasEnd(world)))
+    throw new Breach('Resume brings dates', 'there is none')
   return ok(null)
 })
 
@@ -52,6 +60,8 @@ export const planBreak = userStep(
   ['organizer'],
   {},
   async ({ world }) => {
+    if (await hasEnd(world)) return null
+
     const from = dayIn(world, 20)
     world.choices = { emailInvited: true }
 
@@ -97,6 +107,8 @@ export const fallSilent = userStep(
   ['organizer'],
   { answer: fc.constantFrom('carry-on', 'take-break') },
   async ({ world, user }, { answer }) => {
+    if (await hasEnd(world)) return null
+
     await waitUntil(world, world.time + 45 * day)
     await settle(world)
     await waitUntil(world, world.time + 46 * day)
