@@ -3,7 +3,11 @@
 export type FormControl = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
 export function formControlsOf(form: HTMLFormElement): FormControl[] {
-  return [...form.elements].filter((element): element is FormControl => element.matches('input, textarea, select'))
+  return [...form.elements].filter(isFormControl)
+}
+
+export function isFormControl(target: EventTarget | null): target is FormControl {
+  return target instanceof Element && target.matches('input, textarea, select')
 }
 
 /** Whether a control holds what someone typed or chose. Passwords and files don't count, since they are never kept. */
@@ -15,6 +19,9 @@ export const keepsOwnDraft = (form: HTMLFormElement): boolean => form.querySelec
 
 export const isCheckable = (control: FormControl): control is HTMLInputElement =>
   /^(?:checkbox|radio)$/.test(control.type)
+
+export const valueOfControl = (control: FormControl): string =>
+  isCheckable(control) ? String(control.checked) : control.value
 
 /** Sets a form control's value and fires the events that user input would, so that React notices the change. */
 export function setControlValue(control: FormControl, value: string): void {

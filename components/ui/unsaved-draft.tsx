@@ -4,7 +4,14 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { t } from '#lib/translation/t'
 import { baseVersionFields } from './base-version-fields.ts'
 import { buttonClass } from './button-class.ts'
-import { type FormControl, formControlsOf, holdsUserInput, isCheckable, setControlValue } from './form-controls.ts'
+import {
+  type FormControl,
+  formControlsOf,
+  holdsUserInput,
+  isCheckable,
+  setControlValue,
+  valueOfControl,
+} from './form-controls.ts'
 import { autosavedEvent, draftKey, markDraftSubmitted, readTabDraft, storeTabDraft } from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
 import { tRich } from './t-rich.ts'
@@ -23,9 +30,7 @@ function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] 
   })
 }
 
-const currentValue = (control: FormControl): string => (isCheckable(control) ? String(control.checked) : control.value)
-
-function readFormControlValues(form: HTMLFormElement, read = currentValue): Values {
+function readFormControlValues(form: HTMLFormElement, read = valueOfControl): Values {
   return Object.fromEntries(formControlsWithKeysOf(form).map(([name, control]) => [name, read(control)]))
 }
 
@@ -108,7 +113,7 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
         const value = stored[id]
         if (value === undefined) continue
         if (baseVersionFields.includes(id)) restoredBaseVersion.current[id] = value
-        else if (currentValue(control) === serverRenderedValueOf(control)) setControlValue(control, value)
+        else if (valueOfControl(control) === serverRenderedValueOf(control)) setControlValue(control, value)
       }
       setRestored(true)
     }

@@ -1,52 +1,83 @@
 import { usePathname } from 'next/navigation'
 import { useEffect, useLayoutEffect, useState } from 'react'
-import { formControlsOf, keepsOwnDraft } from '#components/ui/form-controls.ts'
-
-type TextField = HTMLInputElement | HTMLTextAreaElement
+import {
+  type FormControl,
+  formControlsOf,
+  holdsUserInput,
+  isCheckable,
+  isFormControl,
+  keepsOwnDraft,
+  valueOfControl,
+} from '#components/ui/form-controls.ts'
 
 const textTypes = ['text', 'email', 'url', 'textarea']
 
 /**
  * Puts unsent text back into a form when its page returns. A browser does that for a document, but the router renders its
  * pages anew. The text is only in memory, so signing out, which loads a new document, forgets it.
+ *
+ * A form with `data-keeps-choices` gets its other controls back too. Don't give that to a form that shows saved settings,
+ * where an unsaved choice would look saved.
  */
 export function useKeepTypedText(): void {
   const shownPath = usePathname()
-  const [texts] = useState(() => new Map<string, string>())
+  const [values] = useState(() => new Map<string, string>())
 
   useEffect(() => {
     function remember({ target }: Event): void {
-      if (isKept(target)) texts.set(keyOf(shownPath, target), target.value)
+      if (!isKept(target)) return
+
+      for (const control of changedWith(target)) values.set(keyOf(shownPath, control), valueOfControl(control))
     }
 
     function forget({ target }: Event): void {
       if (target instanceof HTMLFormElement)
-        for (const field of keptFieldsOf(target)) texts.delete(keyOf(shownPath, field))
+        for (const control of keptControlsOf(target)) values.delete(keyOf(shownPath, control))
     }
 
     const stop = new AbortController()
     addEventListener('input', remember, stop)
     addEventListener('submit', forget, { capture: true, signal: stop.signal })
     return () => stop.abort()
-  }, [shownPath, texts])
+  }, [shownPath, values])
 
   useLayoutEffect(() => {
-    for (const field of [...document.forms].flatMap(keptFieldsOf)) {
-      const text = texts.get(keyOf(shownPath, field))
-      // A filled field may have a newer value.
-      if (text && !field.value) field.value = text
+    for (const control of [...document.forms].flatMap(keptControlsOf)) {
+      const value = values.get(keyOf(shownPath, control))
+      if (value !== undefined) restore(control, value)
     }
-  }, [shownPath, texts])
+  }, [shownPath, values])
 }
 
-const keyOf = (path: string, { id, name }: TextField): string => JSON.stringify([path, id, name])
+function restore(control: FormControl, value: string): void {
+  if (isCheckable(control)) control.checked = value === 'true'
+  else if (control instanceof HTMLSelectElement) restoreOption(control, value)
+  // A filled field may have a newer value.
+  else if (!control.value) control.value = value
+}
 
-const keptFieldsOf = (form: HTMLFormElement): TextField[] => formControlsOf(form).filter(isKept)
+/** The page may no longer offer that option. */
+function restoreOption(select: HTMLSelectElement, value: string): void {
+  if ([...select.options].some((option) => option.value === value)) select.value = value
+}
+
+/** Choosing a radio button clears the others of its name, which send no event. */
+function changedWith(control: FormControl): FormControl[] {
+  if (control.type !== 'radio' || !control.form) return [control]
+
+  return keptControlsOf(control.form).filter(({ name }) => name === control.name)
+}
+
+const keyOf = (path: string, { id, name }: FormControl): string => JSON.stringify([path, id, name])
+
+const keptControlsOf = (form: HTMLFormElement): FormControl[] => formControlsOf(form).filter(isKept)
 
 /** Leaves out forms that store their own drafts: those with `UnsavedDraft`, and the board's, which have no `action`. */
-function isKept(field: EventTarget | null): field is TextField {
-  if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return false
+function isKept(control: EventTarget | null): control is FormControl {
+  if (!isFormControl(control)) return false
 
-  const { form, id, type } = field
-  return id !== '' && textTypes.includes(type) && form?.hasAttribute('action') === true && !keepsOwnDraft(form)
+  const { form, id, type } = control
+  if (id === '' || !form?.hasAttribute('action') || keepsOwnDraft(form)) return false
+
+  return textTypes.includes(type) || (form.hasAttribute('data-keeps-choices') && holdsUserInput(control))
 }
